@@ -56,11 +56,27 @@ class Wording(unittest.TestCase):
                                ('strstr (get_text (step),\n "late")', True),
                                ('g_str_equal (item->headline, other)', True),
                                ('strcmp (safeguard_finding_get_message (peek (list, 0)), text)', True),
+                               ('g_str_equal (heading, "Checklist")', True),
+                               ('g_strcmp0 (outcome, "not known")', True),
+                               ('g_strcmp0 (row->who, SEE_THE_RECORD)', True),
+                               ('g_str_equal (label (self, row), rows[i].label)', True),
+                               ('g_str_has_suffix (name, ".json")', False),
                                ('g_str_equal (item->id, "quorum")', False),
                                ('g_str_has_suffix (item->headline,\n ".")', False),
                                ('g_str_has_prefix (key, "x-")', False)):
-            found = list(check_wording.find_comparisons(f'rank (void)\n{{\n  return {call};\n}}\n'))
-            self.assertEqual(found, [('rank', 3)] * is_wrong, call)
+            found = list(check_wording.find_comparisons(
+                f'#define SEE_THE_RECORD "see the record"\nrank (void)\n{{\n  return {call};\n}}\n'))
+            self.assertEqual(found, [('rank', 4)] * is_wrong, call)
+
+    def test_a_script_must_not_search_a_message(self):
+        for code, names in (("summary.headline.startsWith('Call')", ['headline']), ("says === 'overdue'", ['says']),
+                            ("'late' in error.message", ['message']), ("error['remedy'].find(word)", ['remedy']),
+                            ("short.replace(/\\.$/, '')", []), ("item.state === 'overdue'", [])):
+            self.assertEqual([name for name, _line in check_wording.find_script_comparisons(code)], names, code)
+
+    def test_an_allowed_place_needs_a_reason(self):
+        self.assertEqual(check_wording.read_allowed('# Why.\nfile: one two\n'), {('file', 'one'), ('file', 'two')})
+        self.assertRaises(SystemExit, check_wording.read_allowed, '# Why.\nfile: one\n\nother: two\n')
 
 
 class Floors(unittest.TestCase):
