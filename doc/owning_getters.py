@@ -6,7 +6,7 @@ import re
 
 INTRODUCTION = '''# Getters whose value you must free
 
-In C, most `get_` methods return a value that belongs to the object. The older ones in this table return a value that
+In C, most `get_` methods return a value that belongs to the object. The ones in this table return a value that
 you must free. So does any method that starts with `dup_` or `to_`. Other languages free these values for you.
 
 A name in bold means different things on different types, so check the last column. For a `SafeguardResult`, use
