@@ -60,9 +60,11 @@ class Owners(FolderTest):
                 self.assertEqual({row['ref'][3:] for row in year.table('actions', owner=agency)}, expected)
 
     def test_the_same_name_can_be_two_people_in_two_meetings(self):
-        records = [meeting(f'M{n}', ('attended', {'person': 'Al Zed', 'agency': agency}), action(f'A{n}', owner='Al Zed'))
+        records = [meeting(f'M{n}', ('attended', {'person': 'Al Zed', 'agency': agency}),
+                           action(f'A{n}', owner='Al Zed'))
                    for n, agency in enumerate(('police', 'health'))]
-        self.assertEqual([list(find_actions(ask(*records, owner=one))) for one in ('police', 'health')], [['A0'], ['A1']])
+        self.assertEqual([list(find_actions(ask(*records, owner=one))) for one in ('police', 'health')],
+                         [['A0'], ['A1']])
         [owner] = [one for one in ask(*records, with_tables=True)['owners'] if one['name'] == 'Al Zed']
         self.assertEqual(len(owner['partners']), 2)
 
@@ -90,7 +92,8 @@ class Owners(FolderTest):
         self.assertEqual([row['ref'] for row in year.table('actions', owner='Al Zed')], ['M1/A1'])
 
     def test_the_years_risks_fail_safe_too(self):
-        risks = [make('risk', f'R{n}', ('raised', {'what': 'Few trainers', 'likelihood': 1, 'impact': 2, 'owner': owner}))
+        risks = [make('risk', f'R{n}', ('raised', {'what': 'Few trainers', 'likelihood': 1, 'impact': 2,
+                                                   'owner': owner}))
                  for n, owner in enumerate(('police', 'health', 'AZ'))]
         self.assertEqual({row['ref'] for row in AREA.year(risks).table('risks', owner='police')}, {'R0', 'R2'})
 
