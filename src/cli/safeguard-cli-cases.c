@@ -135,6 +135,7 @@ typedef struct
   SafeguardDocument *read; /* the request, for all cases; NULL: it cannot be read */
   gint64 minute;           /* in which the request was written */
   const GError *failure;   /* an error that affects every case, or NULL */
+  char *old_rules;         /* the last notice that rules are old, which goes below the cases */
   char *notice;            /* the last notice about whose rules apply */
   gboolean has_told_role;  /* that --as is wrong */
   gboolean prints_to_terminal;
@@ -227,6 +228,11 @@ print_notice (Asked *asked, JsonObject *answer)
   if (pinned != NULL && !asked->command->has_told_pin)
     take_line (asked, RANK_NOTICE, g_strdup (pinned));
   asked->command->has_told_pin = TRUE;
+  if (safeguard_json_text (answer, "old_rules") != NULL)
+    {
+      g_free (asked->old_rules);
+      asked->old_rules = g_strdup (safeguard_json_text (answer, "old_rules"));
+    }
   if (notice == NULL || g_strcmp0 (notice, asked->notice) == 0)
     return;
   take_line (asked, RANK_NOTICE, g_strdup (notice));
@@ -471,6 +477,9 @@ safeguard_cli_judge_cases (SafeguardCommand *command, const char *file)
     status = judge_lines (&asked, input, &error);
   safeguard_cli_end_progress ();
   print_lines (&asked);
+  if (asked.old_rules != NULL)
+    safeguard_cli_print_line (stdout, "%s", asked.old_rules);
+  g_free (asked.old_rules);
   g_free (asked.request);
   g_clear_pointer (&asked.read, safeguard_document_unref);
   g_free (asked.notice);

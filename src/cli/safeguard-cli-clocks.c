@@ -61,7 +61,7 @@ state_with_caveats (JsonObject *clock, const char *member)
   if (safeguard_json_length (clock, "assumed") > 0)
     g_string_append_printf (text, "%sdue date assumed", text->len > 0 ? "; " : "");
   if (safeguard_json_boolean (clock, "rests_on_rules_alone"))
-    g_string_append_printf (text, "%sbank holidays not published yet", text->len > 0 ? "; " : "");
+    g_string_append_printf (text, "%sbank holidays assumed", text->len > 0 ? "; " : "");
 
   return g_string_free (text, FALSE);
 }

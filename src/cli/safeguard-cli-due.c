@@ -67,8 +67,10 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   if (safeguard_json_boolean (clock, "rests_on_rules_alone"))
     safeguard_page_field (
         page, "may change",
-        safeguard_json_text (safeguard_cli_find_finding (answer, "rests-on-rules-alone"),
-                             "message"));
+        safeguard_json_text (
+            safeguard_json_object (safeguard_cli_find_finding (answer, "rests-on-rules-alone"),
+                                   "args"),
+            "note"));
 
   /* Among all that explains it they stand already. */
   if (options.readings && !command->explain)

@@ -14,6 +14,7 @@
 #include "safeguard-newest-private.h"
 #include "safeguard-policy-show-private.h"
 #include "safeguard-stored-input-private.h"
+#include "safeguard-answer-summary-private.h"
 
 /**
  * SafeguardDoor:
@@ -319,7 +320,12 @@ add_picture (SafeguardJson *answer, const SafeguardRequest *request)
 static void
 end_answer (SafeguardJson *answer, const SafeguardRequest *request, SafeguardCatalogue *catalogue)
 {
+  const SafeguardAnswerContext context = safeguard_request_get_answer_context (request);
+  g_autofree char *old_rules = safeguard_answer_context_describe_old_rules (&context);
+
   add_stand_in (answer, request->stand_ins);
+  if (old_rules != NULL)
+    safeguard_json_add_text (answer, "old_rules", old_rules);
   safeguard_request_write_taken (request, answer);
   add_issues (answer, "left_out", request->left_out);
   add_issues (answer, "cut_short", request->cut);

@@ -56,23 +56,43 @@ safeguard_old_rules_describe_layers (const SafeguardLayers *layers, SafeguardDay
 
 /* --- expired overlays */
 
-/* Whether both packs have something like `adopts.model` or `governance.bodies`. */
-static gboolean
-have_same_topic (const SafeguardPack *a, const SafeguardPack *b)
+static const SafeguardNode *
+find_counterpart (const SafeguardNode *parent, const SafeguardNode *node)
 {
-  static const char *const not_rules[] = {"in-force", "sources", "status", "reasons", NULL};
+  if (parent->kind != SAFEGUARD_NODE_LIST)
+    return safeguard_node_get (parent, node->key);
+  SAFEGUARD_NODE_FOREACH (item, parent)
+    if (g_strcmp0 (safeguard_node_say (item, "id"), safeguard_node_say (node, "id")) == 0)
+      return item;
+
+  return NULL;
+}
+
+/* Whether both give a value for the same key, such as `governance.bodies.executive.quorum`. */
+static gboolean
+set_same_key (const SafeguardNode *a, const SafeguardNode *b)
+{
+  if (b == NULL)
+    return FALSE;
+  if (a->kind == SAFEGUARD_NODE_SCALAR || a->kind != b->kind)
+    return TRUE;
+  SAFEGUARD_NODE_FOREACH (child, a)
+    if (set_same_key (child, find_counterpart (b, child)))
+      return TRUE;
+
+  return FALSE;
+}
+
+static gboolean
+set_same_rule (const SafeguardPack *a, const SafeguardPack *b)
+{
+  static const char *const not_rules[]
+      = {"overlays", "partnership", "in-force", "sources", "status", "reasons", NULL};
 
   SAFEGUARD_NODE_FOREACH (section, safeguard_pack_get_root (a))
-    {
-      const SafeguardNode *other = safeguard_node_get (safeguard_pack_get_root (b), section->key);
-
-      if (other == NULL || section->kind == SAFEGUARD_NODE_SCALAR
-          || g_strv_contains (not_rules, section->key))
-        continue;
-      SAFEGUARD_NODE_FOREACH (topic, section)
-        if (topic->key == NULL || safeguard_node_get (other, topic->key) != NULL)
-          return TRUE;
-    }
+    if (section->kind != SAFEGUARD_NODE_SCALAR && !g_strv_contains (not_rules, section->key)
+        && set_same_key (section, safeguard_node_get (safeguard_pack_get_root (b), section->key)))
+      return TRUE;
 
   return FALSE;
 }
@@ -82,9 +102,9 @@ static gboolean
 replaces (const SafeguardPack *later, const SafeguardPack *expired, SafeguardDayNumber day)
 {
   return !safeguard_pack_is_published (later) && safeguard_pack_get_from (later) <= day
-         && safeguard_pack_get_from (later) > safeguard_pack_get_from (expired)
+         && safeguard_pack_get_from (later) >= safeguard_pack_get_from (expired)
          && safeguard_last_day_of (later) > safeguard_last_day_of (expired)
-         && have_same_topic (expired, later);
+         && set_same_rule (expired, later);
 }
 
 gboolean

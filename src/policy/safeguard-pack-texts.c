@@ -49,7 +49,7 @@ check_horizon (const SafeguardNode *node, SafeguardDayNumber horizon, SafeguardI
 
   g_autofree char *text = safeguard_day_number_to_text (horizon);
   safeguard_node_complain (node, log, SAFEGUARD_ERROR_PAST_THE_HOLIDAYS, NULL,
-                           "the last published list of bank holidays ends on %s", text);
+                           "libsafeguard's list of bank holidays ends on %s", text);
 }
 
 static void

@@ -82,7 +82,14 @@ class ExpiredOverlay(OldRulesTest):
             self.assertEqual(self.named(day, OURS, RENEWED), named, day)
 
     def test_an_overlay_about_something_else_replaces_nothing(self):
-        self.assertEqual(self.named('2027-06-01', OURS, HOLIDAY), ['ours-2026'])
+        subgroup = {key: HOLIDAY[key] for key in HOLIDAY if key != 'calendar'} | {
+            'id': 'subgroup', 'governance': {'bodies': {'neglect-group': {'name': 'the Neglect Group'}}}}
+        for other in (HOLIDAY, subgroup):
+            self.assertEqual(self.named('2027-06-01', OURS, other), ['ours-2026'])
+
+    def test_a_copy_with_a_later_end_replaces_it(self):
+        longer = RENEWED | {'in-force': {'from': '2026-04-01', 'to': '2028-03-31'}}
+        self.assertEqual(self.named('2027-06-01', OURS, longer), [])
 
     def test_a_result_for_an_earlier_time_does_not_name_it(self):
         record = meeting(self.open('2027-03-30', OURS))
@@ -100,7 +107,14 @@ class ExpiredOverlay(OldRulesTest):
         self.assertEqual(expiry_warnings('2027-05-01', OURS, RENEWED), [])
 
     def test_an_answer_with_its_own_layout_names_it(self):
-        self.assertIn("'ours-2026'", self.command('2027-04-02', 'policy', 'show', 'leeds', '--packs', *self.save(OURS)))
+        (self.folder / 'cases.jsonl').write_text('{"present": ["neglect"]}\n' * 2)
+        (self.folder / 'records').mkdir()
+        meeting(self.open('2027-03-30', OURS)).save(self.folder / 'records/m-1.json')
+        for asked in (('policy', 'show', 'leeds'), ('assess', 'cases.jsonl', '--area', 'leeds'),
+                      ('year', 'records', '--area', 'leeds'), ('show', 'records')):
+            with self.subTest(asked):
+                text = self.command('2031-04-02', *asked, '--packs', *self.save(OURS))
+                self.assertEqual((text.count("'ours-2026'"), text.count('4 years old')), (1, 1))
 
 
 class OldPacks(OldRulesTest):
@@ -125,12 +139,12 @@ class OldPacks(OldRulesTest):
 
 class BankHolidays(OldRulesTest):
     def test_a_later_date_says_where_the_list_ends(self):
-        for asked in (('working-days', 'today', '10'), ('due', 'icpc', 'today')):
+        for asked in (('working-days', 'today', '10'), ('due', 'icpc', 'today'), ('due', 'icpc', 'today', '--explain')):
             with self.subTest(asked):
                 self.assertNotIn('31 Dec 2028', self.command('2028-06-01', *asked))
                 text = self.command('2032-06-01', *asked)
                 self.assertIn('31 Dec 2028', text)
-                self.assertNotIn('published', text)
+                self.assertNotRegex(text, 'not (been )?published')
 
 
 if __name__ == '__main__':

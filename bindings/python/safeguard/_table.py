@@ -4,6 +4,7 @@ import datetime
 from typing import Any, Dict, Iterable, List, Mapping, Optional, Sequence
 
 from . import _html
+from ._london import find_london
 
 # The type of a column, as pandas calls it. Whole numbers may be missing, which int32 could not be.
 TEXT, CATEGORY, DAY, WHOLE, NUMBER, YES_NO = 'object', 'category', 'datetime64[ns]', 'Int32', 'float64', 'bool'
@@ -32,7 +33,10 @@ def _column(values: Sequence[Any], kind: str) -> Any:
     pandas = import_pandas()
     if kind == TIME:
         times = pandas.to_datetime(pandas.Series(values, dtype=TEXT), utc=True, errors='coerce')
-        return times.dt.tz_convert('Europe/London')
+        try:
+            return times.dt.tz_convert('Europe/London')
+        except KeyError:  # pandas has no time zone data
+            return times.dt.tz_convert(find_london())
     if kind == DAY:
         first, last = pandas.Timestamp.min.date(), pandas.Timestamp.max.date()
         values = [day.date() if isinstance(day, datetime.datetime) else day for day in values]

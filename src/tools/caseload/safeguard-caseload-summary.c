@@ -12,6 +12,7 @@
 #include "safeguard-headline-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-summary-private.h"
+#include "safeguard-summary-caveats-private.h"
 
 char *
 safeguard_caseload_name_publication (const SafeguardCaseload *self)
@@ -343,6 +344,7 @@ safeguard_caseload_make_summary (SafeguardCaseload *self, guint threshold)
     {
       summarise_duties (&parts, self);
       add_file_notices (&parts, self);
+      safeguard_summary_add_old_rules (&parts, self->layers, self->rows->today);
     }
   summarise_omissions (&parts, self);
   if (threshold == 0)

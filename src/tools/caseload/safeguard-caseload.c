@@ -68,6 +68,7 @@ safeguard_caseload_finalize (GObject *object)
   g_clear_pointer (&self->rules, safeguard_case_rules_free);
   for (guint kind = 0; kind < SAFEGUARD_MEASURE_N; kind++)
     g_free (self->timed_names[kind]);
+  g_clear_pointer (&self->layers, safeguard_layers_unref);
   g_free (self->edition);
   g_free (self->authority);
   g_clear_pointer (&self->duties, g_array_unref);
@@ -428,6 +429,7 @@ find_rules (SafeguardCaseload *self,
   policy = get_policy (catalogue, area, day, error);
   if (policy == NULL)
     return FALSE;
+  self->layers = safeguard_layers_ref (safeguard_policy_peek_layers (policy));
   self->edition = g_strdup (safeguard_policy_get_edition (policy));
   /* An area with no pack uses England's policy. */
   area = area != NULL ? safeguard_catalogue_find_area (catalogue, area) : NULL;

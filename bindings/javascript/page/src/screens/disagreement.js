@@ -50,7 +50,7 @@ function stepsOf(view) {
  * If there is no date, the strip at the top says who acts, or to ask for the area's own policy.
  * @param {RecordView} view
  */
-function answerOf({evaluation, tools}) {
+function answerOf({evaluation}) {
   const {summary} = evaluation;
   const {stage, by_reference: policy} = evaluation.result.dispute?.result ?? {};
   const isUndated = !summary.steps.some(step => step.due) && (stage || policy);

@@ -69,7 +69,7 @@ export const incident = {
     return true;
   },
   sections(view) {
-    const {evaluation, tools} = view;
+    const {evaluation} = view;
     const lists = [
       checklistOf(view, {items: evaluation.checklist.filter(item => !isReturn(item)), open: item => openEvent(view, String(item.act), item)}),
       agenciesOf(view),

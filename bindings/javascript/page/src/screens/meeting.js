@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
+import {caveatOf} from '../answer.js';
 import {button, details, element} from '../elements.js';
 import {nextAgendaOf} from '../meeting-agenda.js';
 import {meetingCards, quorumStatus} from '../meeting-answer.js';
@@ -28,7 +29,7 @@ const attendanceButton = () => element('button', {type: 'button', class: 'govuk-
 /** @param {RecordView} view */
 function answer(view) {
   const {meeting, next_steps: steps} = view.evaluation.result;
-  return element('div', {}, ...meetingCards(view), element('div', {class: 'sg-buttons'},
+  return element('div', {}, ...meetingCards(view), meeting ? null : caveatOf(view.evaluation.summary), element('div', {class: 'sg-buttons'},
     meeting ? null : button('Say which group met', () => view.openForm(groupForm(view))),
     meeting && !hasAttendance(view) ? attendanceButton() : null,
     steps.some(step => step.act === 'vote') ? button('Add a vote', () => view.openForm(voteForm(view))) : null,
