@@ -134,7 +134,7 @@ def python(groups: List[Group], spellings: Spellings) -> str:
             'SPELLINGS = {\n'
             + ''.join(f'    {key!r}:\n        {words(sorted(others), 8)},\n'
                       for key, others in sorted(spellings.items()))
-            + '}\nEVENTS = [\n' + ''.join(row(*group) for group in groups) + ']\n')
+            + '}\nEVENTS: list[tuple[str, dict[str, str]]] = [\n' + ''.join(row(*group) for group in groups) + ']\n')
 
 
 def typescript(groups: List[Group], spellings: Spellings) -> str:

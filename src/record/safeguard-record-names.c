@@ -41,7 +41,7 @@ static const struct
     {"partnership", "duties posts priorities requirements",
      "appointed delegated delegation-ended duty-done evidenced opened organisation-joined "
      "priority-ended priority-set redated requested scrutinised stood-down submitted "
-     "substitute-named" RECOMMENDATION_EVENTS},
+     "substitute-named team-established" RECOMMENDATION_EVENTS},
 };
 
 char **

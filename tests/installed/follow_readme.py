@@ -27,7 +27,8 @@ def main():
     settings = {'GI_TYPELIB_PATH': f'/usr/local/lib/{output("gcc -print-multiarch").strip()}/girepository-1.0',
                 'PYTHONPATH': '/usr/local/lib/python3/dist-packages'}
     with tempfile.TemporaryDirectory() as folder:
-        pathlib.Path(folder, 'app.c').write_text(f'#include <safeguard/safeguard.h>\nint main (void) {{\n{block("c")}}}\n')
+        program = f'#include <safeguard/safeguard.h>\nint main (void) {{\n{block("c")}}}\n'
+        pathlib.Path(folder, 'app.c').write_text(program)
         pathlib.Path(folder, 'app.py').write_text(block('python'))
         advice = {'C': output('cc app.c -o app $(pkg-config --cflags --libs safeguard-1) && ./app', folder),
                   'Python': output('python3 app.py', folder, **settings)}

@@ -10,7 +10,8 @@ import unittest
 
 import safeguard
 
-PACKS = datetime.date(*map(int, (pathlib.Path(__file__).resolve().parents[2] / 'src/packs/VERSION').read_text().split('.')))
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+PACKS = datetime.date(*map(int, (ROOT / 'src/packs/VERSION').read_text().split('.')))
 OURS = {'safeguard-pack': 1, 'id': 'ours-2026', 'overlays': 'leeds', 'title': 'Our rules',
         'in-force': {'from': '2026-04-01', 'to': '2027-03-31'},
         'adopts': {'model': 2026, 'by': 'the lead safeguarding partners'},
@@ -47,7 +48,7 @@ class OldRulesTest(unittest.TestCase):
         return safeguard.Area.open(area, now=f'{day}T10:00', packs=self.save(*overlays))
 
     def command(self, day, *arguments):
-        run_at = pathlib.Path(__file__).resolve().parents[1] / 'clock/run-at'
+        run_at = ROOT / 'tests/clock/run-at'
         done = subprocess.run([run_at, f'{day}T10:00', os.environ['SAFEGUARD'], *arguments], cwd=self.folder,
                               capture_output=True, text=True, check=False)
         self.assertEqual((done.returncode, done.stderr), (0, ''))

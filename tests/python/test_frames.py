@@ -30,7 +30,8 @@ class FramesTest(unittest.TestCase):
 
     def test_a_dict_of_frames(self):
         referrals = pandas.DataFrame({'cine_person_id': [1, 2], 'cine_referral_id': [11, 12],
-                                      'cine_referral_date': pandas.to_datetime(['2024-01-08 09:30', '2024-01-08 00:00']),
+                                      'cine_referral_date': pandas.to_datetime(['2024-01-08 09:30',
+                                                                                '2024-01-08 00:00']),
                                       'cine_referral_nfa': [False, False], 'cine_close_date': [pandas.NaT, 'soon']})
         assessments = pandas.DataFrame({'cina_referral_id': [11.0, 12.0],
                                         'cina_assessment_start_date': pandas.to_datetime(['2024-01-08'] * 2),

@@ -10,7 +10,8 @@ from datetime import date, timedelta
 import safeguard
 from test_case_duties import Case, assessed, on_plan
 
-OLD_SOURCE = re.compile(r'(sources +)?The local [^.]*more than (a year ago|five years old)[^.]*\.')
+OLD_SOURCE = re.compile(r'(sources +)?(The local [^.]*more than (a year ago|five years old)[^.]*\.'
+                        r"|On this date, libsafeguard's rules are [^.]*\.[^.]*\.)")
 
 
 def ordinary_results(delay):

@@ -28,7 +28,7 @@ SPELLINGS = {
     'yes|no|unknown':
         '0 1 false n not-known off on true y',
 }
-EVENTS = [
+EVENTS: list[tuple[str, dict[str, str]]] = [
     ('absence-reported abuse abuse-linked-to-faith-or-belief '
      'abuse-or-neglect-known-or-suspected abuse-suspected acknowledged action-plan-agreed '
      'action-plan-required action-plan-submitted actions-completed adviser-commissioned '
