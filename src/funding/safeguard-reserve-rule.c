@@ -2,11 +2,16 @@
 /* Makes, copies and frees the rules for one reserve. */
 #include "safeguard-reserves-private.h"
 
+/* Every module can see a SafeguardReserveRule, through the policy. What only the fund needs is kept
+ * behind it, as GLib does for a GArray. So a rule must never be copied by value, or made elsewhere.
+ */
 typedef struct
 {
   SafeguardReserveRule rule;
   gint64 minimum;
 } Reserve;
+
+G_STATIC_ASSERT (G_STRUCT_OFFSET (Reserve, rule) == 0);
 
 SafeguardReserveRule *
 safeguard_reserve_rule_new (gint64 minimum)
