@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* An estimate of income and spending at the end of the year. doc/reference/fund.md gives the
- * formula, which is frozen: a manager who knows better enters a forecast. */
+ * formula. It is frozen, and CONTRIBUTING.md says why. */
 #include "safeguard-outlook-private.h"
 
 #include "safeguard-projection-private.h"

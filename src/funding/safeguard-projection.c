@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Continues regular payments until March. doc/reference/fund.md gives the method. */
+/* Continues regular payments until March. doc/reference/fund.md gives the method. It is frozen, and
+ * CONTRIBUTING.md says why. */
 #include "safeguard-projection-private.h"
 
 #include "safeguard-outlook-private.h"
