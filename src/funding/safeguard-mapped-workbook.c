@@ -70,6 +70,18 @@ append_number (GString *text, const char *digits)
     g_string_truncate (text, text->len - 1);
 }
 
+/* A line break would give the later rows the wrong numbers. */
+static void
+append_words (GString *text, const char *words)
+{
+  for (; *words != '\0'; words++)
+    {
+      if (*words == '"')
+        g_string_append_c (text, '"');
+      g_string_append_c (text, *words == '\n' || *words == '\r' ? ' ' : *words);
+    }
+}
+
 static void
 append_cell (GString *text, const char *date_format, const SafeguardExtractRow *row, guint column)
 {
@@ -86,8 +98,7 @@ append_cell (GString *text, const char *date_format, const SafeguardExtractRow *
   else if (value.type == SAFEGUARD_CELL_TYPE_NUMBER)
     append_number (text, field);
   else
-    for (; *field != '\0'; field++)
-      g_string_append_len (text, *field == '"' ? "\"\"" : field, *field == '"' ? 2 : 1);
+    append_words (text, field);
   g_string_append_c (text, '"');
 }
 

@@ -90,6 +90,12 @@ class Spellings(Case):
                       rules=[{'when': {'code': 1000}, 'then': WEBSITE}, {'when': {'code': code}, 'then': STAFFING}])
             self.assertEqual(self.spent(), SPENT)
 
+    def test_a_rule_with_the_odd_spelling_matches_a_clean_file(self):
+        for code in "'1000", '1000.0':
+            self.setUp()
+            self.take(workbook(Ledger=LEDGER), rules=[{'when': {'code': code}, 'then': STAFFING}, {'then': WEBSITE}])
+            self.assertEqual(self.spent(), SPENT)
+
     def test_a_real_decimal_is_another_code(self):
         self.assertEqual(self.reject(export((*PAY[:2], '1000.10', *PAY[3:]))).code, 'row-without-rule')
 
@@ -158,6 +164,10 @@ class Workbooks(Case):
         self.assertEqual(self.spent(), {'staffing': 9279.14})
         error = self.reject(workbook(May=[['Title'], [], HEADINGS, (*HOSTING[:4], 10.005)]))
         self.assertEqual((error.code, error.details['issues'][0]['at']['line']), ('not-pence', 4))
+
+    def test_a_line_break_in_a_cell_does_not_move_later_rows(self):
+        rows = (*HOSTING[:3], 'Web\nhosting\nMay', 120), ('38/05/2026', *PAY[1:])
+        self.assertEqual(self.reject(workbook(Ledger=[HEADINGS, *rows])).line, 3)
 
     def test_several_sheets(self):
         file = workbook(April=LEDGER[:2], Notes=[['None']], May=LEDGER)
