@@ -26,6 +26,7 @@ test('year-formats', python, args: files('test_formats.py'), depends: safeguard_
 test('year-layouts', python, args: files('layouts/test_layouts.py'), depends: safeguard_cli, env: formats_env,
   suite: ['year', 'extended', 'sweeps'], timeout: 600)
 test('year-nothing-lost', python, args: files('test_nothing_lost.py'), depends: safeguard_cli, env: cli_env, suite: 'year')
+test('year-lost-cells', python, args: files('test_lost_cells.py'), depends: safeguard_cli, env: cli_env, suite: 'year')
 test('year-money', python, args: files('test_money.py'), depends: safeguard_cli, env: cli_env,
   suite: 'year', timeout: 120)
 test('year-trackers', python, args: files('test_trackers.py'), depends: safeguard_cli, env: cli_env, suite: 'year')

@@ -392,8 +392,7 @@ class Registers(unittest.TestCase):
                     'M3,10/12/2026,Police,No',
                     'M1,14/05/2026,Council,Yes', 'M3,10/12/2026,Council,Yes']
 
-        for day, mark, cell in (('08/10/2026', 'Jo Marsh', 'D3'), ('08/10/2026', '#REF!', 'D3'),
-                                ('38/10/2026', 'Yes', 'B3')):
+        for day, mark, cell in (('08/10/2026', 'Jo Marsh', 'D3'), ('08/10/2026', '#REF!', 'D3')):
             with self.subTest(day + mark):
                 answer = self.read(make(day, mark))
                 [question] = answer['questions']

@@ -221,17 +221,12 @@ safeguard_office_tell_unread (const SafeguardOfficeLine *line,
           ? safeguard_office_print (line->office, "\"%s\"", text)
           : "this cell",
       what);
+  gboolean may_hide = safeguard_office_table_is (line->table, "incidents")
+                      || (safeguard_office_table_is (line->table, "actions")
+                          && safeguard_office_column_is (column, "due"));
 
-  if (safeguard_office_table_is (line->table, "attendance")
-      && safeguard_office_column_is (column, "day"))
-    safeguard_office_ask_lost_cell (line, column);
-  if (safeguard_office_table_is (line->table, "incidents")
-      || (safeguard_office_table_is (line->table, "actions")
-          && safeguard_office_column_is (column, "due")))
-    safeguard_office_warn (line->office, safeguard_office_place_in (line, column), says);
-  else
-    safeguard_office_remark (line->office, SAFEGUARD_YEAR_REMARK_FAULT,
-                             safeguard_office_place_in (line, column), "%s", says);
+  safeguard_office_report_lost_cell (line->office, safeguard_office_place_in (line, column),
+                                     may_hide, says);
 }
 
 /* Whether a cell that has no value says that there is none. */

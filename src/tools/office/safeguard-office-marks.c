@@ -174,13 +174,12 @@ ask (const SafeguardOfficeLine *line,
   return guess;
 }
 
-/* The cell may have a person's name, so neither the question nor its answer repeats it. */
-int
-safeguard_office_ask_lost_cell (const SafeguardOfficeLine *line,
-                                const SafeguardOfficeColumn *column)
+/* Returns the user's answer, or SAFEGUARD_MARK_UNKNOWN. The cell may have a person's name, so
+ * neither the question nor its answer repeats it. */
+static int
+ask_about_unreadable (const SafeguardOfficeLine *line, const SafeguardOfficeColumn *column)
 {
   SafeguardOffice *self = line->office;
-  gboolean is_mark = has_marks (line->table, column);
   const char *text = safeguard_office_cell (line->row, column->index);
   const char *key = *text != '\0'
                         ? text
@@ -196,21 +195,19 @@ safeguard_office_ask_lost_cell (const SafeguardOfficeLine *line,
   g_autoptr (GPtrArray) answers = g_ptr_array_new ();
 
   /* The first answer is the one that applies until the user chooses. */
-  for (guint i = 0; i < (is_mark ? G_N_ELEMENTS (meanings) : 1); i++)
+  for (guint i = 0; i < G_N_ELEMENTS (meanings); i++)
     {
       const char *word = meanings[(i > 0 ? i : G_N_ELEMENTS (meanings)) - 1].word;
 
-      g_ptr_array_add (answers, (gpointer)(is_mark ? word : "leave it out"));
+      g_ptr_array_add (answers, (gpointer)word);
       g_ptr_array_add (answers,
                        (gpointer)safeguard_office_print (self, "mark %s = %s", name, word));
     }
 
   SafeguardYearQuestion *question = safeguard_office_ask (
       self, safeguard_office_place_in (line, column),
-      is_mark ? "This cell in the attendance register cannot be read, so it is not counted. What "
-                "does it mean?"
-              : "This cell in the attendance register cannot be read, so attendance may be wrong. "
-                "Correct it, or confirm that it can be left out.",
+      "This cell in the attendance register cannot be read, so it is not counted. What does it "
+      "mean?",
       answers);
 
   question->kind = "attendance";
@@ -304,7 +301,7 @@ safeguard_office_get_mark (const SafeguardOfficeLine *line, const SafeguardOffic
       && safeguard_office_get_trait (self, line->table->sheet, line->row->number, column->index,
                                      SAFEGUARD_TRAIT_UNREADABLE))
     {
-      int answer = safeguard_office_ask_lost_cell (line, column);
+      int answer = ask_about_unreadable (line, column);
 
       return answer != SAFEGUARD_MARK_UNKNOWN ? answer : SAFEGUARD_MARK_NO_MEMBER;
     }
@@ -332,7 +329,7 @@ safeguard_office_get_mark (const SafeguardOfficeLine *line, const SafeguardOffic
       || safeguard_office_says ("no-day", text))
     return mark;
   if (g_utf8_strlen (text, -1) > MAX_MARK_LENGTH || !g_ascii_isalpha (*text))
-    return safeguard_office_ask_lost_cell (line, column);
+    return ask_about_unreadable (line, column);
   ask (line, column, name, SAFEGUARD_MARK_NO_MEMBER);
 
   return mark;

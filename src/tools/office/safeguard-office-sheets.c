@@ -73,8 +73,8 @@ read_cell (SafeguardOffice *self,
     return g_string_chunk_insert (self->texts, field);
   if (cell.kind != SAFEGUARD_CELL_SAYS)
     {
-      safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT, at,
-                               "this formula has no value, so the cell is treated as empty");
+      safeguard_office_report_lost_cell (
+          self, at, FALSE, "this formula has no value, so the cell is treated as empty");
       return "";
     }
   /* Among figures "n/a" is not the same as nothing. */

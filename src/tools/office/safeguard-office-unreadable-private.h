@@ -34,10 +34,12 @@ gboolean safeguard_office_hides_amount (SafeguardOffice *self,
 /* Whether @column has money that was received or spent. */
 gboolean safeguard_office_has_actuals (const SafeguardOfficeColumn *column);
 
-/* Asks about a cell of an attendance register that cannot be read, which makes every table that
- * uses the register provisional. Returns the user's answer, or SAFEGUARD_MARK_UNKNOWN. */
-int safeguard_office_ask_lost_cell (const SafeguardOfficeLine *line,
-                                    const SafeguardOfficeColumn *column);
+/* Reports a cell that cannot be read, which makes the tables that use it provisional. @may_hide is
+ * TRUE if the cell could make something overdue. */
+void safeguard_office_report_lost_cell (SafeguardOffice *self,
+                                        SafeguardCellPlace at,
+                                        gboolean may_hide,
+                                        const char *says);
 
 typedef struct
 {

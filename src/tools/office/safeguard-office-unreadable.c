@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Finds the amounts that cannot be read, and asks about them.
+/* Reports the cells that cannot be read, and asks about those that have amounts.
  *
  * An amount that cannot be read is unknown, so a total without it is only provisional. */
 #include "safeguard-office-unreadable-private.h"
@@ -38,6 +38,22 @@ safeguard_office_get_trait (SafeguardOffice *self,
                             SafeguardOfficeTrait trait)
 {
   return GPOINTER_TO_UINT (*find_trait (self, sheet, row, column, trait));
+}
+
+void
+safeguard_office_report_lost_cell (SafeguardOffice *self,
+                                   SafeguardCellPlace at,
+                                   gboolean may_hide,
+                                   const char *says)
+{
+  GArray *remarks = self->records->remarks;
+  guint n = remarks->len;
+
+  safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT, at, "%s", says);
+  if (remarks->len == n)
+    return;
+  g_array_index (remarks, SafeguardYearRemark, n).may_hide = may_hide;
+  g_array_index (remarks, SafeguardYearRemark, n).is_lost_cell = TRUE;
 }
 
 gboolean

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Which records depend on a guessed column or an unanswered question. */
+/* Which records depend on a guessed column, an unanswered question or a lost cell. */
 #pragma once
 
 #include "safeguard-year-records-private.h"
@@ -7,16 +7,19 @@
 /* What is unconfirmed about a table, or about any table of a kind. */
 typedef struct
 {
-  const char *reason; /* "'Target' is read as the due date"; NULL if nothing is unconfirmed */
-  gboolean decides;   /* it could change whether something is overdue, done, paid or spent */
+  const char *reason;    /* "'Target' is read as the due date"; NULL if nothing is unconfirmed */
+  gboolean decides;      /* it could change whether something is overdue, done, paid or spent */
+  gboolean is_lost_cell; /* @reason gives a cell that cannot be read */
 } SafeguardYearGuess;
 
+/* Whether there are questions to answer. A lost cell makes only its own tables provisional. */
 gboolean safeguard_year_is_provisional (const SafeguardYearRecords *records);
 /* Whether @field comes from a guessed column in the table that contains @at. */
 gboolean safeguard_year_is_guessed (const SafeguardYearRecords *records,
                                     const SafeguardCellPlace *at,
                                     const char *field);
-/* The guess in the table that contains @at, which may be NULL. */
+/* The guess in the table that contains @at, or otherwise the lost cell in its row. @at may be NULL.
+ */
 SafeguardYearGuess safeguard_year_find_guess (const SafeguardYearRecords *records,
                                               const SafeguardCellPlace *at);
 /* @kinds has spaces between the kinds, and may be NULL. */

@@ -14,12 +14,16 @@ typedef struct
   SafeguardYearGuess guess;
   gboolean has_question; /* that is not about one guessed column */
   GPtrArray *guessed;    /* of SafeguardYearColumn; may be NULL */
+  const SafeguardYearColumn *columns;
+  guint n_columns;
+  GHashTable *lost; /* a row's number -> the reason that names its lost cell; may be NULL */
 } Table;
 
 typedef struct
 {
-  GArray *tables;    /* of Table, by file, sheet and row */
-  GHashTable *kinds; /* a kind -> SafeguardYearGuess */
+  GArray *tables;       /* of Table, by file, sheet and row */
+  GHashTable *kinds;    /* a kind -> SafeguardYearGuess */
+  gboolean has_guesses; /* as well as any lost cells */
   GPtrArray *texts;
   SafeguardYearRecords cautious; /* it borrows every list that is not in @copies */
   GPtrArray *copies;
@@ -29,6 +33,7 @@ static void
 table_clear (gpointer data)
 {
   g_clear_pointer (&((Table *)data)->guessed, g_ptr_array_unref);
+  g_clear_pointer (&((Table *)data)->lost, g_hash_table_unref);
 }
 
 static void
@@ -156,10 +161,11 @@ add_tables (Index *self, const SafeguardYearRecords *records)
     {
       if (tables->len == 0
           || compare_rows (&g_array_index (tables, Table, tables->len - 1), &column->at) != 0)
-        g_array_append_vals (tables, &(Table){column->at, 0, column->kind}, 1);
+        g_array_append_vals (tables, &(Table){column->at, 0, column->kind, .columns = column}, 1);
 
       Table *table = &g_array_index (tables, Table, tables->len - 1);
 
+      table->n_columns++;
       table->last_row = MAX (table->last_row, column->last_row);
       if (is_guess (column))
         add_guessed_column (self, table, column);
@@ -190,6 +196,52 @@ add_questions (Index *self, const SafeguardYearRecords *records)
         table->has_question |= g_hash_table_contains (asked_of_all, table->kind);
         add_guess (&table->guess, guess);
       }
+}
+
+/* Whether a lost cell in @column makes its table provisional. A register's marks and the fund's
+ * amounts have questions instead, so that the user's answer ends the doubt. */
+static gboolean
+needs_every_cell (const SafeguardYearColumn *column)
+{
+  if (g_str_equal (column->kind, "fund"))
+    return g_strcmp0 (column->field, "day") == 0;
+  if (g_str_equal (column->kind, "attendance"))
+    return column->field != NULL && !g_str_equal (column->field, "came");
+
+  return column->field != NULL || column->is_series;
+}
+
+static gboolean
+needs_cell (const Table *table, const SafeguardCellPlace *at)
+{
+  for (guint i = 0; i < table->n_columns; i++)
+    if (table->columns[i].at.column == at->column)
+      return needs_every_cell (&table->columns[i]);
+
+  return FALSE;
+}
+
+/* A lost cell puts its own row and every total in doubt. It decides nothing about the other rows,
+ * so an item that is overdue is still called overdue. */
+static void
+add_lost_cells (Index *self, const SafeguardYearRecords *records)
+{
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearRemark, remark, records->remarks)
+    {
+      Table *table = remark->is_lost_cell ? (Table *)find_table (self, &remark->at) : NULL;
+
+      if (table == NULL || !needs_cell (table, &remark->at))
+        continue;
+
+      g_autofree char *place = safeguard_cell_place_to_text (&remark->at);
+      char *reason = g_strdup_printf ("%s cannot be read", place);
+
+      g_ptr_array_add (self->texts, reason);
+      add_to_kind (self, table->kind, (SafeguardYearGuess){reason, .is_lost_cell = TRUE});
+      if (table->lost == NULL)
+        table->lost = g_hash_table_new (NULL, NULL);
+      g_hash_table_insert (table->lost, GUINT_TO_POINTER (remark->at.row), reason);
+    }
 }
 
 /* Replaces @list with a copy if any table of @kind has a guess. Returns the length of the copy,
@@ -287,6 +339,8 @@ get_index (const SafeguardYearRecords *records)
       self->copies = g_ptr_array_new_with_free_func ((GDestroyNotify)g_array_unref);
       add_tables (self, records);
       add_questions (self, records);
+      self->has_guesses = g_hash_table_size (self->kinds) > 0;
+      add_lost_cells (self, records);
       make_cautious (self, records);
       cache->free_index = index_free;
       g_once_init_leave (&cache->index, self);
@@ -310,7 +364,7 @@ find_guessed_table (const SafeguardYearRecords *records, const SafeguardCellPlac
 gboolean
 safeguard_year_is_provisional (const SafeguardYearRecords *records)
 {
-  return records->questions->len > 0 || g_hash_table_size (get_index (records)->kinds) > 0;
+  return records->questions->len > 0 || get_index (records)->has_guesses;
 }
 
 gboolean
@@ -324,9 +378,17 @@ safeguard_year_is_guessed (const SafeguardYearRecords *records,
 SafeguardYearGuess
 safeguard_year_find_guess (const SafeguardYearRecords *records, const SafeguardCellPlace *at)
 {
-  const Table *table = find_guessed_table (records, at);
+  const Index *self = get_index (records);
+  const Table *table = g_hash_table_size (self->kinds) > 0 ? find_table (self, at) : NULL;
 
-  return table != NULL ? table->guess : (SafeguardYearGuess){NULL};
+  if (table == NULL)
+    return (SafeguardYearGuess){NULL};
+  if (table->guess.reason != NULL || table->lost == NULL)
+    return table->guess;
+
+  const char *reason = g_hash_table_lookup (table->lost, GUINT_TO_POINTER (at->row));
+
+  return (SafeguardYearGuess){reason, .is_lost_cell = reason != NULL};
 }
 
 SafeguardYearGuess

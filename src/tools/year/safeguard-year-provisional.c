@@ -65,8 +65,10 @@ find_mark (const SafeguardYearRecords *records,
     guess = of_all;
   if (row.is_stated && row.doubt == NULL && guess.decides)
     return (Mark){NULL};
+  if (row.doubt != NULL || guess.reason == NULL)
+    return (Mark){row.doubt, guess};
 
-  return (Mark){row.doubt != NULL ? row.doubt : guess.reason != NULL ? NOT_CONFIRMED : NULL, guess};
+  return (Mark){guess.is_lost_cell ? guess.reason : NOT_CONFIRMED, guess};
 }
 
 /* Rewords a cell that gives a verdict. */
@@ -131,7 +133,9 @@ mark_table (const SafeguardYearRecords *records,
   SafeguardYearGuess of_all = safeguard_year_find_guess_in_kinds (records, subject->totals);
   guint n_rows = safeguard_listing_get_n_rows (listing);
   g_autofree Mark *marks = g_new (Mark, n_rows);
-  gboolean has_marks = FALSE;
+  /* A table with a lost cell has the same columns on every date. */
+  gboolean has_marks = of_all.is_lost_cell
+                       || safeguard_year_find_guess_in_kinds (records, subject->rows).is_lost_cell;
 
   for (guint row = 0; row < n_rows; row++)
     {
@@ -175,7 +179,8 @@ safeguard_year_make_table (const SafeguardYearAsked *asked, const SafeguardYearS
   SafeguardListing *listing = subject->list (asked);
 
   if ((subject->rows != NULL || subject->totals != NULL)
-      && safeguard_year_is_provisional (asked->records))
+      && (safeguard_year_is_provisional (asked->records)
+          || safeguard_year_subject_is_provisional (subject, asked->records)))
     mark_table (asked->records, subject, listing);
   g_clear_pointer (&listing->data, g_array_unref);
   listing->free_data = NULL;
