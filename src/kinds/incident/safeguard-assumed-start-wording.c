@@ -56,9 +56,13 @@ mark_item (const SafeguardIncidentPlan *self, SafeguardChecklistItem *item)
     qualify_in_place (self, "short", &self->plan->answer.brief);
   parts.assumes_start = TRUE;
   parts.to_do_label = label;
-  parts.headline = headline;
-  parts.brief = brief;
-  parts.overdue_headline = ending;
+  /* After an extension, these give the date that the national panel agreed. */
+  if (!parts.is_postponed || !safeguard_incident_has_extension (self, &parts))
+    {
+      parts.headline = headline;
+      parts.brief = brief;
+      parts.overdue_headline = ending;
+    }
   safeguard_checklist_item_set_parts (item, &parts);
 }
 
