@@ -223,6 +223,41 @@ class TaskForTheDate(unittest.TestCase):
                 self.assertEqual(Incident(60, *in_care, *later).deadline(OFSTED), ('overdue', 17))
 
 
+class DeathInCare(unittest.TestCase):
+    """Ofsted must be told whatever the cause, so a later suspicion of abuse gives no more time."""
+    DEATHS = [facts(0, 'child-died', 'looked-after', 'in-area', no=no, age=15) for no in ([], [SUSPECTED])]
+    LATER = [[*entry, *news] for entry in ([], [(14, REFERRAL)], [(14, TICK)], [(60, TICK)])
+             for news in ([facts(60, SUSPECTED)], [(60, 'criteria-met')])]
+
+    def test_it_stays_overdue(self):
+        for death, later, today in itertools.product(self.DEATHS, self.LATER, (60, 62)):
+            with self.subTest(death=death, later=later, today=today):
+                incident = Incident(today, death, *later)
+                self.assertEqual(incident.deadline(OFSTED), ('overdue', 7))
+                self.assertTrue(incident.clock('notify-looked-after-death').assumed and incident.asks_for_date)
+
+    def test_it_stays_late(self):
+        for death, later, told in itertools.product(self.DEATHS, self.LATER, ((15, OFSTED), (61, NOTIFY))):
+            with self.subTest(death=death, later=later, told=told):
+                self.assertEqual(Incident(62, death, *later, told).clock('notify-looked-after-death').state, 'met-late')
+
+    def test_the_national_panel_still_counts_from_the_suspicion(self):
+        for death in self.DEATHS:
+            self.assertEqual(Incident(62, death, facts(60, SUSPECTED)).deadline(), ('due', 70))
+            self.assertEqual(Incident(62, death, facts(60, SUSPECTED), (60, TICK), (61, NOTIFY)).clock().state, 'met')
+
+    def test_it_is_done_if_the_facts_are_entered_afterwards(self):
+        for day, later in itertools.product((0, 5), ([], [(9, TICK)], [(9, REFERRAL)])):
+            with self.subTest(day=day, later=later):
+                incident = Incident(30, (1, OFSTED), (day, 'facts', {**self.DEATHS[1][2], 'entered': 5}), *later)
+                self.assertEqual([item.state for item in incident.result.checklist if item.act == OFSTED], ['done'])
+                self.assertNotIn(incident.clock('notify-looked-after-death').state, ('overdue', 'met'))
+
+    def test_it_never_counts_from_before_the_death(self):
+        history = facts(0, HARMED, 'looked-after', 'in-area', age=15), facts(7, SUSPECTED), facts(10, 'child-died')
+        self.assertEqual(Incident(11, *history).deadline(OFSTED), ('due', 17))
+
+
 class OldRules(unittest.TestCase):
     def review(self, today, *entries):
         return Incident(today, *START, *entries, area='stockport').clock('rapid-review')
@@ -250,6 +285,13 @@ class OldRules(unittest.TestCase):
             with self.subTest(entries):
                 clock = self.review(45, (1, 'partners-aware'), (7, NOTIFY), *entries, *reviewed(25))
                 self.assertEqual(clock.state, verdict)
+
+    def test_an_agreed_date_is_not_called_assumed(self):
+        extension = {'step': 'rapid-review-sent', 'due': '2019-11-20', 'by': 'national panel', 'reason': 'Agreed'}
+        incident = Incident(25, *START, (2, NOTIFY), (18, 'redated', extension), area='stockport')
+        headline = incident.result.summary.headline
+        self.assertIn('20 Nov', headline)
+        self.assertNotIn('assumed', headline)
 
     def test_a_review_that_was_never_sent_is_overdue(self):
         self.assertEqual(self.review(60, (2, NOTIFY)).state, 'overdue')

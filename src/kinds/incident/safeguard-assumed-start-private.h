@@ -19,14 +19,20 @@ SafeguardDayNumber safeguard_incident_find_day_of_awareness (const GPtrArray *ev
 void safeguard_assumed_start_read (SafeguardResult *result);
 /* The date by which the council must have known, or 0 if it is recorded or nothing shows it. */
 SafeguardDayNumber safeguard_assumed_start_get (SafeguardResult *result);
-/* Whether that is the date of the referral, which is not marked as assumed. */
+/* Whether the time for notifying the panel counts from the referral, which is not marked as
+ * assumed. */
 gboolean safeguard_assumed_start_is_referral (SafeguardResult *result);
-/* Whether it replaces an entry of awareness that was added with no date. */
+/* Whether the date replaces an entry of awareness that was added with no date. */
 gboolean safeguard_assumed_start_overrules_tick (SafeguardResult *result);
 /* Whether the national panel has been notified. */
 gboolean safeguard_assumed_start_is_notified (SafeguardResult *result);
-/* An entry of awareness with that date, for the rules. (transfer full) (nullable) */
+/* An entry of awareness with the date for notifying the panel, for the rules. (transfer full)
+ * (nullable) */
 SafeguardEvent *safeguard_assumed_start_make_event (SafeguardResult *result);
+/* Telling Ofsted of a death does not wait for a suspicion of abuse, so it can count from an earlier
+ * date. Call it before safeguard_incident_history_restart(). */
+void safeguard_assumed_start_advance_clocks (SafeguardResult *result,
+                                             SafeguardStartedClocks *clocks);
 /* Says which of @clocks count from that date. Call it before they are used. */
 void safeguard_assumed_start_mark_clocks (SafeguardResult *result, SafeguardStartedClocks *clocks);
 

@@ -156,9 +156,10 @@ find_start (const SafeguardIncidentHistory *self, const SafeguardClock *clock)
   return 0;
 }
 
-/* The events of @clock, with nobody aware before @start, or at all if it is 0. (transfer full) */
+/* The events of @clock, with the council first aware on @start, or never if it is 0.
+ * (transfer full) */
 static SafeguardRecord *
-delay_awareness (const SafeguardClock *clock, SafeguardDayNumber start)
+move_awareness (const SafeguardClock *clock, SafeguardDayNumber start)
 {
   SafeguardRecord *record = SAFEGUARD_RECORD (safeguard_chronology_new ());
   const GPtrArray *events = clock->circumstances->events;
@@ -174,14 +175,16 @@ delay_awareness (const SafeguardClock *clock, SafeguardDayNumber start)
       else if (start != 0)
         safeguard_record_append_at (record, type, &moment, NULL);
     }
+  if (start != 0 && (clock->started.day == 0 || start < clock->started.day))
+    safeguard_record_append_at (record, *safeguard_review_group ("assumed-start"), &moment, NULL);
 
   return record;
 }
 
 SafeguardClock *
-safeguard_incident_history_delay (SafeguardResult *result,
-                                  const SafeguardClock *clock,
-                                  SafeguardDayNumber start)
+safeguard_incident_history_move_start (SafeguardResult *result,
+                                       const SafeguardClock *clock,
+                                       SafeguardDayNumber start)
 {
   const SafeguardIncidentHistory *self = safeguard_incident_history_peek (result);
   SafeguardClock *delayed = NULL;
@@ -190,7 +193,7 @@ safeguard_incident_history_delay (SafeguardResult *result,
   if (clock->circumstances == NULL)
     return NULL;
 
-  g_autoptr (SafeguardRecord) record = delay_awareness (clock, start);
+  g_autoptr (SafeguardRecord) record = move_awareness (clock, start);
 
   safeguard_started_clocks_init (&again);
   safeguard_started_clocks_start (&again, self->reviews->timescales, TYPES (clock->rule->id),
@@ -218,7 +221,7 @@ safeguard_incident_history_restart (SafeguardResult *result, SafeguardStartedClo
           || (clock->dates.met.day != 0 && clock->dates.met.day < start))
         continue;
 
-      SafeguardClock *delayed = safeguard_incident_history_delay (result, clock, start);
+      SafeguardClock *delayed = safeguard_incident_history_move_start (result, clock, start);
 
       if (delayed == NULL)
         continue;
