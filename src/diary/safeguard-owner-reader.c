@@ -100,6 +100,9 @@ place (const Reading *self, const SafeguardOrganisation *who)
   gboolean is_agency = has_agency (self, who);
 
   add (self, who);
+  /* This is many agencies, and not one of the partnership's groups. */
+  if (g_strcmp0 (who->agency, "relevant-agencies") == 0)
+    return FALSE;
   self->owners->has_post |= !is_agency && who->agency != NULL;
   self->owners->has_outsider |= who->agency == NULL;
 
@@ -153,6 +156,25 @@ place_name (const Reading *self, const char *name)
          && place_organisation (self, name);
 }
 
+/* The resolver also reads a note, such as "to contact the school", as the name of a school. */
+static gboolean
+may_be_note (const Reading *self, const char *text)
+{
+  g_autoptr (SafeguardOrganisation) who = read_name (self, text);
+
+  if (is_exact (who)
+      || (self->context != NULL && g_hash_table_contains (self->context->agencies, text)))
+    return FALSE;
+
+  g_auto (GStrv) words = g_strsplit (text, " ", -1);
+
+  for (char **word = words; *word != NULL; word++)
+    if (g_ascii_islower (**word) && !safeguard_token_is (*word, SAFEGUARD_TOKEN_SMALL))
+      return TRUE;
+
+  return FALSE;
+}
+
 /* A name, "Jo Hill (police)" or "Jo Hill - police". */
 static gboolean
 place_part (const Reading *self, const char *part)
@@ -171,7 +193,7 @@ place_part (const Reading *self, const char *part)
   g_autoptr (SafeguardOrganisation) who = read_name (self, person);
 
   return g_strv_length (words) <= MAX_PERSON_WORDS && !safeguard_organisation_is_all_partners (who)
-         && place_organisation (self, agency);
+         && !may_be_note (self, agency) && place_organisation (self, agency);
 }
 
 /* Dividing a name wrongly is safe, because its halves are then not placed. */

@@ -59,6 +59,24 @@ class Owners(FolderTest):
                 self.assertEqual(set(find_actions(ask(record, owner=agency))), expected)
                 self.assertEqual({row['ref'][3:] for row in year.table('actions', owner=agency)}, expected)
 
+    def test_a_note_after_a_name_is_not_an_agency(self):
+        notes = ('Tom Zed - to contact the school', 'Tom Zed (ask the hospital)', 'Al Zed (ICB then Police)')
+        names = ('Al Zed (Elm Academy)', 'Al Zed - Church of the Elms Primary School', 'Al Zed (school)')
+        self.assertEqual(set(find_actions(ask(late_meeting(*notes, *names), owner='police'))), {'A1', 'A2', 'A3'})
+
+    def test_the_relevant_agencies_are_not_a_group(self):
+        for agency in 'probation', 'Elm Academy':
+            self.assertEqual(list(find_actions(ask(late_meeting('relevant agencies'), owner=agency))), ['A1'])
+
+    def test_the_business_units_own_steps_are_on_no_agencys_list(self):
+        record = meeting('M1')
+        self.assertIn('the business unit', [row['who'] for row in AREA.list_due([record])])
+        answer = ask(record, owner='police')
+        self.assertEqual(answer['entries'] + answer['undated'], [])
+        self.assertIn('the business unit', answer['other_owners']['message'])
+        for owner in 'business unit', 'The business unit':
+            self.assertTrue(ask(record, owner=owner)['other_owners']['matched'])
+
     def test_the_same_name_can_be_two_people_in_two_meetings(self):
         records = [meeting(f'M{n}', ('attended', {'person': 'Al Zed', 'agency': agency}),
                            action(f'A{n}', owner='Al Zed'))
@@ -81,7 +99,7 @@ class Owners(FolderTest):
         answer = ask(record, owner='police')
         self.assertEqual([(name, entry.get('unplaced', False)) for name, entry in find_actions(answer).items()],
                          [('A2', False), ('A3', False), ('A1', True)])
-        self.assertIn(': Chair.', answer['other_owners']['message'])
+        self.assertIn(': Chair; the business unit.', answer['other_owners']['message'])
         folder = self.write({'m.json': record})
         self.assertIn('AZ; agency not certain', flat(run('show', folder, '--at', NOW, '--owner', 'police').stdout))
         rows = list(csv.reader(io.StringIO(run('show', folder, '--at', NOW, '--owner', 'police', '--csv').stdout)))
