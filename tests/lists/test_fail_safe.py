@@ -49,6 +49,7 @@ class Owners(FolderTest):
                   'Al Zed (police); probation': {'police', 'probation'}, 'Al Zed - police': {'police'},
                   'Al Zed\n(police)': {'police'}, LONG: AGENCIES - {'health'}, 'midwife': {'health'},
                   'the safeguarding partners': AGENCIES - {'probation'}, 'Chair': set(), 'Chair; police': {'police'},
+                  'Business Unit': set(), 'the business unit': set(),
                   **dict.fromkeys(('Police to action', 'Police: Al Zed', 'Al Zed', 'AZ', 'All agencies',
                                    'ICB then Police', 'police; Al Zed', 'Al Zed from the police'), AGENCIES)}
         record = meeting('M1', *ATTENDANCE, *(action(f'A{n}', owner=owner) for n, owner in enumerate(owners)))

@@ -53,7 +53,7 @@ test('an export is listed, and a partner’s filter keeps shared and protective 
   const listed = async () => [...new Set((await page.innerText('#due-dates')).match(/\bA\d/g))];
   assert.deepEqual(await listed(), ['A2', 'A4', 'A5', 'A1']);
   assert.match(await page.innerText('#due-dates'), /JH to action \(agency not certain\)/);
-  await page.selectOption('#owner', 'Probation');
+  await page.selectOption('#owner', 'The probation service');
   await page.locator('#due-dates').getByText(/\bA3/).first().waitFor();
   assert.deepEqual(await listed(), ['A3', 'A5', 'A1']);
   assert.match(await page.innerText('#urgent'), /C-1/);
