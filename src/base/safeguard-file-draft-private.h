@@ -9,7 +9,7 @@
  * abandoned. A draft that is in use is locked. */
 struct _SafeguardFileDraft
 {
-  char *path;
+  char *path, *target;
   char *spare;       /* the name to use if another user's draft cannot be removed, or NULL */
   int file;          /* -1 until it is opened. It can be opened before it has a name */
   gboolean has_name; /* @path is ours */

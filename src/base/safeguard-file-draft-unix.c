@@ -45,6 +45,7 @@ safeguard_file_draft_init (SafeguardFileDraft *self, const char *target)
   g_autofree char *own = g_strdup_printf (".%u" SAFEGUARD_DRAFT_SUFFIX, (guint)geteuid ());
 
   *self = (SafeguardFileDraft){.path = path,
+                               .target = g_strdup (target),
                                .spare = safeguard_path_beside (target, own),
                                .file = -1,
                                .unknown = {.path = path}};
@@ -67,12 +68,16 @@ remove_abandoned (SafeguardFileDraft *self)
 {
   int file = open_existing (self->path);
   gboolean is_locked = file >= 0 && flock (file, LOCK_EX | LOCK_NB) == 0;
+  int cause = errno;
+  /* A first save that stops after link() leaves the file with both names. The lock on such a draft
+   * is the one that we have on the file. */
+  gboolean is_saved = file >= 0 && safeguard_descriptor_is_at (file, self->target);
   SafeguardClaim claim = SAFEGUARD_CLAIM_TAKEN;
 
-  if (is_locked ? !safeguard_descriptor_is_at (file, self->path) : errno == ENOENT)
+  if (is_locked || is_saved ? !safeguard_descriptor_is_at (file, self->path) : cause == ENOENT)
     claim = SAFEGUARD_CLAIM_TAKEN;
-  else if (!is_locked
-           && (errno == EWOULDBLOCK || safeguard_file_wait (&self->unknown, ABANDONED_SECONDS)))
+  else if (!is_locked && !is_saved
+           && (cause == EWOULDBLOCK || safeguard_file_wait (&self->unknown, ABANDONED_SECONDS)))
     claim = SAFEGUARD_CLAIM_BUSY;
   else if (unlink (self->path) != 0 && errno != ENOENT)
     {
@@ -192,5 +197,6 @@ safeguard_file_draft_clear (SafeguardFileDraft *self)
   self->has_name = FALSE;
   safeguard_descriptor_release (&self->file);
   g_clear_pointer (&self->path, g_free);
+  g_clear_pointer (&self->target, g_free);
   g_clear_pointer (&self->spare, g_free);
 }

@@ -106,6 +106,12 @@ class DraftTest(FolderTest):
             record.save(self.path)
             self.assertEqual(os.listdir(self.folder), [self.path.name])
 
+    def test_a_draft_that_is_a_second_name_for_the_file(self):
+        """On NFS, a first save links the file to its draft, and can be killed before it removes the draft."""
+        os.link(self.path, self.draft)
+        self.add_note()
+        self.assertEqual((os.listdir(self.folder), len(self.notes())), ([self.path.name], 1))
+
     def test_a_link_with_the_name_of_the_draft_is_not_followed(self):
         other = self.folder / 'other.txt'
         other.write_text('Kept.')
