@@ -66,8 +66,11 @@ gboolean
 safeguard_error_has_danger (const GError *error)
 {
   Tags tags = find_tags (error->message);
+  const char *advice = safeguard_phrase ("danger-named");
 
-  return error->domain == SAFEGUARD_ERROR && tags.danger < tags.code;
+  /* A caller may have added its own text at either end of the message. */
+  return (error->domain == SAFEGUARD_ERROR && tags.danger < tags.code)
+         || (g_str_has_prefix (error->message, advice) && error->message[strlen (advice)] == '\n');
 }
 
 void

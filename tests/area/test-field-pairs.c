@@ -24,6 +24,18 @@ assert_parts (const GError *error, const char *field, gboolean is_danger)
       g_assert_cmpstr (found, ==, field);
       g_assert_cmpint (advice != NULL && g_str_has_suffix (advice, "Call 999 now."), ==, is_danger);
     }
+
+  /* A program may add its own text to a message. */
+  g_autoptr (GError) longer
+      = g_error_new (error->domain, error->code, "%s (row 2)", error->message);
+
+  g_prefix_error (&rebuilt, "Row 2: ");
+
+  g_autofree char *after_prefix = safeguard_error_dup_danger (rebuilt);
+  g_autofree char *after_suffix = safeguard_error_dup_danger (longer);
+
+  g_assert_cmpint (after_prefix != NULL, ==, is_danger);
+  g_assert_cmpint (after_suffix != NULL, ==, is_danger);
 }
 
 static void
