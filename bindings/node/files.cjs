@@ -10,6 +10,7 @@ const {checkText, refuse} = require('./door.cjs');
 // The library stops reading a file at these sizes. One that it only names needs less.
 const MAX_BYTES = 832 * 1024 * 1024;
 const MAX_NAMED_BYTES = 8 * 1024 * 1024;
+const END_BYTES = 256 * 1024;
 
 /**
  * The library escapes each byte of a path, because a path need not be UTF-8.
@@ -17,6 +18,18 @@ const MAX_NAMED_BYTES = 8 * 1024 * 1024;
  */
 function unescapePath(escaped) {
   return Buffer.from(escaped.replace(/%(..)/g, (_, digits) => String.fromCharCode(parseInt(digits, 16))), 'latin1');
+}
+
+/**
+ * Reads only the start and end of a file that is too large. The library recognises that by its length.
+ * @param {number} file
+ * @param {number} size
+ */
+function readEnds(file, size) {
+  const data = new Uint8Array(MAX_NAMED_BYTES + 1).fill('\n'.charCodeAt(0));
+  fs.readSync(file, data, 0, data.length - END_BYTES - 1, 0);
+  fs.readSync(file, data, data.length - END_BYTES, END_BYTES, size - END_BYTES);
+  return data;
 }
 
 /**
@@ -30,8 +43,10 @@ function readFile(path, most) {
     const about = fs.statSync(path);
     if (!about.isFile())
       return null;
-    const data = new Uint8Array(Math.min(about.size, most));
     file = fs.openSync(path, 'r');
+    if (about.size > MAX_BYTES)
+      return readEnds(file, about.size);
+    const data = new Uint8Array(Math.min(about.size, most));
     return data.subarray(0, fs.readSync(file, data, 0, data.length, 0));
   } catch {
     return null;

@@ -4,6 +4,7 @@
 
 #include "safeguard-headline-private.h"
 #include "safeguard-join-private.h"
+#include "safeguard-shown-private.h"
 
 char *
 safeguard_list_omissions_describe (SafeguardListOmissions self)
@@ -35,7 +36,11 @@ safeguard_list_omissions_name (const GPtrArray *names)
   GString *text = g_string_new (NULL);
 
   for (guint i = 0; i < MIN (names->len, MAX_NAMED); i++)
-    safeguard_join_append (text, i, i + 1 == names->len, names->pdata[i]);
+    {
+      g_autofree char *name = safeguard_shown_name (names->pdata[i]);
+
+      safeguard_join_append (text, i, i + 1 == names->len, name);
+    }
   if (names->len > MAX_NAMED)
     g_string_append_printf (text, " and %u more", names->len - MAX_NAMED);
 

@@ -13,6 +13,12 @@ GBytes *safeguard_file_read_whole (const char *path, gsize most, GBytes **ends, 
 GBytes *safeguard_descriptor_read_whole (
     const char *path, int file, gsize most, GBytes **ends, GError **error);
 
+/* Whether @path is a regular file of more than @most bytes. */
+gboolean safeguard_file_is_larger (const char *path, gsize most);
+/* Returns exactly @size bytes of a longer file: its start, a line feed and its last 256 KiB.
+ * Returns NULL if it cannot be read. */
+GBytes *safeguard_file_peek_ends (const char *path, gsize size);
+
 /* Opens a file for reading. Returns -1 with FILE_UNREADABLE. */
 int safeguard_descriptor_open (const char *path, GError **error);
 /* Reads up to @most bytes from the current position. Returns NULL with FILE_UNREADABLE. */

@@ -23,6 +23,8 @@
  * note. */
 #define START_BYTES (48 * 1024)
 #define END_BYTES (200 * 1024)
+/* A list searches this much of the end for danger in notes. */
+#define LIST_END_BYTES (256 * 1024)
 /* The first guess at the size of a pipe. */
 #define PIPE_BYTES (64 * 1024)
 #define MAX_READ_BYTES (1024 * 1024 * 1024)
@@ -167,6 +169,41 @@ read_ends (const char *path, int file, GBytes *read)
   char *both = g_strconcat (start, "\n", entry != NULL ? entry : end, NULL);
 
   return g_bytes_new_take (both, strlen (both));
+}
+
+gboolean
+safeguard_file_is_larger (const char *path, gsize most)
+{
+  GStatBuf about;
+
+  return g_stat (path, &about) == 0 && S_ISREG (about.st_mode) && (guint64)about.st_size > most;
+}
+
+GBytes *
+safeguard_file_peek_ends (const char *path, gsize size)
+{
+  int file = safeguard_descriptor_open (path, NULL);
+
+  if (file < 0)
+    return NULL;
+
+  g_autoptr (GBytes) start
+      = safeguard_descriptor_read (path, file, size - LIST_END_BYTES - 1, NULL);
+  g_autoptr (GBytes) end = lseek (file, -LIST_END_BYTES, SEEK_END) >= 0
+                               ? safeguard_descriptor_read (path, file, LIST_END_BYTES, NULL)
+                               : NULL;
+
+  close (file);
+  if (start == NULL || end == NULL)
+    return NULL;
+
+  GString *both = g_string_sized_new (size);
+
+  g_string_append_len (both, g_bytes_get_data (start, NULL), (gssize)g_bytes_get_size (start));
+  g_string_append_c (both, '\n');
+  g_string_append_len (both, g_bytes_get_data (end, NULL), (gssize)g_bytes_get_size (end));
+
+  return g_string_free_to_bytes (both);
 }
 
 GBytes *

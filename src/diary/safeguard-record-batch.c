@@ -8,6 +8,7 @@
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-result-private.h"
+#include "safeguard-shown-private.h"
 #include "safeguard-update-private.h"
 
 /* A clock and its entry in the answer take as much memory as this many values. */
@@ -205,8 +206,9 @@ static void
 warn_of_copy (SafeguardBatch *self, const SafeguardLoaded *loaded)
 {
   g_autofree char *problem = safeguard_loaded_describe_problem (loaded);
+  g_autofree char *source = safeguard_shown_name (loaded->source);
   g_autofree char *warning
-      = problem != NULL ? g_strdup_printf ("Check %s: %s.", loaded->source, problem) : NULL;
+      = problem != NULL ? g_strdup_printf ("Check %s: %s.", source, problem) : NULL;
 
   if (warning != NULL && self->latest != NULL)
     add_warning (self, self->latest, NULL, warning);

@@ -5,6 +5,7 @@
 #include "safeguard-area-record-private.h"
 #include "safeguard-erasure-private.h"
 #include "safeguard-issue-remedy-private.h"
+#include "safeguard-shown-private.h"
 
 /* Each copy is compared with every version. */
 #define MAX_VERSIONS 1000
@@ -128,12 +129,14 @@ char *
 safeguard_loaded_describe_problem (const SafeguardLoaded *self)
 {
   GString *text = g_string_new (NULL);
+  g_autofree char *other
+      = self->state == SAFEGUARD_LOADED_DIVERGED ? safeguard_shown_name (self->other_source) : NULL;
 
-  if (self->state == SAFEGUARD_LOADED_DIVERGED)
+  if (other != NULL)
     g_string_printf (text,
                      "this record and %s have the same id, but each has entries that the other "
                      "lacks. The work of both is listed. Keep both, and compare their entries",
-                     self->other_source);
+                     other);
   if (self->has_erased_text)
     g_string_append_printf (text,
                             "%s copy still has text that was erased from another copy. Erase that "

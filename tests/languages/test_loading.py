@@ -51,6 +51,9 @@ require(process.env.SAFEGUARD_NODE).Area.open('leeds').then(area => process.argv
 """
 PROGRAMS = {'python': [sys.executable, '-c', PYTHON.format(imports='from safeguard import Area, Error', load='load',
                                                            code='error.code')]}
+# Each of these prints the state and the record of each row in a folder's list.
+LISTS = [[sys.executable, '-c', 'import json, sys, safeguard\n'
+          'print(json.dumps([[row["state"], row["record"]] for row in safeguard.list_due(sys.argv[1])]))']]
 if 'GI_TYPELIB_PATH' in os.environ:
     PROGRAMS['introspection'] = [sys.executable, '-c', PYTHON.format(
         imports="import gi; gi.require_version('Safeguard', '1')\n"
@@ -58,6 +61,8 @@ if 'GI_TYPELIB_PATH' in os.environ:
         load='load_file', code='error.code.value_nick')]
 if 'SAFEGUARD_NODE' in os.environ:
     PROGRAMS['node'] = [os.environ['NODE'], '-e', NODE]
+    LISTS.append([os.environ['NODE'], '-e', """require(process.env.SAFEGUARD_NODE).Area.open('leeds').then(area =>
+        console.log(JSON.stringify(area.listDue(process.argv[1]).rows.map(row => [row.state, row.record]))))"""])
 
 
 def stored(*events):
@@ -173,6 +178,34 @@ class LoadingTest(unittest.TestCase):
         with self.assertRaises(safeguard.Error) as caught:
             record.save(self.path)
         self.assertEqual((caught.exception.code, caught.exception.danger is not None), ('too-large', True))
+
+    def test_a_list_reads_only_the_ends_of_a_file_that_is_too_large(self):
+        (self.folder / 'c-2.json').write_text(LEEDS.create('concern', 'c-2').to_json())
+        for last in (DANGER, ROUTINE):
+            with self.path.open('wb') as file:
+                file.write(stored(ROUTINE)[:-2].encode() + b', {"type": "note", "text": "' + b' ' * 9 * MEBIBYTE)
+                file.seek(900 * MEBIBYTE)
+                file.write(b'"}, ' + json.dumps(last).encode() + b']}')
+            answer = self.ask_command('show', self.folder, preexec_fn=limit_memory)
+            self.assertEqual([(row['record'], row['code']) for row in answer['unreadable']], [('c-1', 'too-large')])
+            self.assertEqual(any(alarm['code'] == 'immediate-danger' for alarm in answer['alarms']), last is DANGER)
+            for program in LISTS:
+                rows, = self.run_program(program, [self.folder], preexec_fn=limit_memory)
+                self.assertEqual([state for state, record in rows if record == 'c-1'],
+                                 ['danger'] * (last is DANGER) + ['unreadable'])
+
+    def test_a_list_escapes_the_names_that_it_prints(self):
+        path = self.folder / 'a\nb\x1b.json'
+        path.write_text('{"safeguard-record": 1, "events": [' + json.dumps(DANGER))
+        for name in ('c\t1.json', 'c\t2.json'):
+            (self.folder / name).write_text(stored(ROUTINE))
+        printed = subprocess.run([COMMAND, 'show', '.'], cwd=self.folder, capture_output=True, text=True, check=False)
+        # One is in the alarm, and one is in the list of files that were not read.
+        self.assertEqual(printed.stdout.count(r'a\nb\u001b.json'), 2)
+        self.assertRegex(printed.stdout, r'c\\t[12].json')
+        due = LEEDS.list_due(self.folder)
+        self.assertIn(r'a\nb\u001b.json', due.to_csv())
+        self.assertEqual((due[0]['path'], due.answer['unreadable'][0]['source']), (str(path), str(path)))
 
     def test_too_many_unread_notes(self):
         note = {**ROUTINE, 'text': 'Phoned the school office about the trip. ' * 25}
