@@ -112,6 +112,21 @@ safeguard_vote_admits (const SafeguardVote *self, const SafeguardVoterEntry *ent
              && (entry->seat == NULL || entry->seat->klass != SAFEGUARD_SEAT_OBSERVER));
 }
 
+/* A listed word that ends in an asterisk matches any ending. */
+static gboolean
+matches_word (const char *listed, const char *word)
+{
+  return g_str_has_suffix (listed, "*") ? strncmp (listed, word, strlen (listed) - 1) == 0
+                                        : g_str_equal (listed, word);
+}
+
+/* Minutes often name a child by two initials, as in "AB" or "A.B.". */
+static gboolean
+has_initials (const char *text)
+{
+  return g_regex_match_simple ("\\b[A-Z]\\.?[A-Z]\\b(?<!IT|HR|GP|UK|QA)", text, 0, 0);
+}
+
 gboolean
 safeguard_motion_has_word (const SafeguardGovernance *governance, const char *key, const char *text)
 {
@@ -120,8 +135,9 @@ safeguard_motion_has_word (const SafeguardGovernance *governance, const char *ke
   g_auto (GStrv) words = g_str_tokenize_and_fold (text, NULL, NULL);
 
   for (char **word = words; *word != NULL; word++)
-    if (g_strv_contains ((const char *const *)listed, *word))
-      return TRUE;
+    for (char **own = listed; *own != NULL; own++)
+      if (matches_word (*own, *word))
+        return TRUE;
 
   return FALSE;
 }
@@ -135,8 +151,9 @@ safeguard_motion_may_be_case (const SafeguardGovernance *governance, const char 
     if (safeguard_motion_has_word (governance, lists[i], text))
       return TRUE;
 
-  return safeguard_motion_has_word (governance, "harms", text)
-         && !safeguard_motion_has_word (governance, "documents", text);
+  return has_initials (text)
+         || (safeguard_motion_has_word (governance, "harms", text)
+             && !safeguard_motion_has_word (governance, "documents", text));
 }
 
 gboolean

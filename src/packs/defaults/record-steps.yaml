@@ -314,16 +314,14 @@ meeting:
   # if it has a word from `decide`, and one with a word from `put-off` never does.
   # A later vote settles a decision that mentions `children` only under the same item.
   # A vote has a reminder about notifying if it has a word from `about-a-child`, `children`, `reviews` or `may-be-a-case`,
-  # or one from `harms` and none from `documents`.
+  # or one from `harms` and none from `documents`. So does one with a child's initials. `*` matches any ending.
   motions:
     may-be-a-case: >-
-      children childs babies infant toddler boy boys girl girls teenager teen young youth pupil unborn mother father parent
-      parents family leaver case cases serious sin notifying notified notifiable notifications criteria panel csprp ofsted dfe
-      secretary refer referred referring referral referrals reviewed reviewing rapid death deaths died dead dies fatal killed
-      killing murder homicide suicide sudi sudic cdop
-    harms: >-
-      harm harmed hurt abuse abused neglect neglected injury injuries injured assault assaulted stabbing stabbed rape overdose
-      accident drowning hospital missing exploitation exploited allegation
+      child* babies infant* newborn toddler* boy boys girl* teen* young youth pupil* unborn old olds aged mother* father* parent*
+      famil* leaver* case cases serious* sin sins notif* criteria panel* csprp csprs lcsprs scrs ofsted dfe secretary refer
+      referr* review* rapid further nfa death* died dead dies fatal* kill* murder* homicide* suicid* sudi sudic cdop injur*
+      assault* stab stabb* shot shooting* rape* overdos* accident* drown* poison* shaken fracture* burns hospital*
+    harms: harm* hurt abus* neglect* missing exploit* allegation* concern concerns escalat* threshold*
     about-a-child: cspr lcspr scr incident incidents notify notification
     children: child baby sibling siblings
     reviews: review reviews
