@@ -26,6 +26,8 @@ const SafeguardVoteRule *safeguard_governance_match_vote (SafeguardGovernance *s
                                                           const char *name,
                                                           SafeguardNaming *naming,
                                                           GError **error);
+/* Whether @name is the id, name or subject of @vote, apart from words such as "approve". */
+gboolean safeguard_vote_rule_has_name (const SafeguardVoteRule *vote, const char *name);
 /* Whether the policy has a rule for the decisions that it does not list. If it has none,
  * `other_votes` only records the ballots. */
 gboolean safeguard_governance_has_general_vote (const SafeguardGovernance *self);

@@ -138,9 +138,19 @@ class Votes(Case):
         result = vote(CHESHIRE_WEST, 'Notify the national panel', dict.fromkeys(PARTNERS, 'no'))
         self.assertEqual(result.votes[0].outcome, 'not-carried')
 
+    def test_two_proposals_under_one_rule_and_item_are_separate(self):
+        for second, outcomes in [('Summon probation', ['not-carried', 'undetermined']),
+                                 ('summon the trust', ['not-carried', 'not-carried'])]:
+            record = meeting(STOCKPORT_2010)
+            record.add('vote', decision='Summon the trust', item='4', police='no')
+            record.add('vote', decision=second, item='4', health='yes')
+            self.assertEqual([one.outcome for one in record.evaluate().votes], outcomes)
+
     def test_close_words_ask_which_was_meant(self):
         for setting, words, meant in [(STOCKPORT_2010, 'Do not summon the trust', 'summon'),
                                       (STOCKPORT_2010, 'sumon', 'summon'),
+                                      (STOCKPORT_2010, 'Summons to be dropped', 'summon'),
+                                      (STOCKPORT_2010, 'Summoning the trust is unnecessary', 'summon'),
                                       (STOCKPORT_2010, 'Withdraw the summons', 'summon'),
                                       (CHESHIRE_WEST, 'Do not notify the parents', 'notify-serious-incident')]:
             error = self.rejected(meeting(setting), 'vote', {'decision': words, **AGREED})
@@ -159,6 +169,15 @@ class Votes(Case):
                 with self.subTest(setting=setting, words=words, ballots=ballots):
                     result = vote(setting, words, ballots, item=item)
                     self.assertEqual('council-decides-notifying' in codes(result), is_kept)
+
+    def test_any_form_of_a_word_or_a_childs_initials_keeps_the_reminder(self):
+        for words, is_kept in [
+                ('Leave it with the school for AB', True), ('Do nothing about J.S.', True), ('Endorse the SCRs', True),
+                ('Take no further action', True), ('Report the stabbings', True), ('Drowned 3-year-old', True),
+                ('Hold a strategy discussion on the injuries', True), ('Do not escalate', True),
+                ('Buy a new IT system', False), ('Thank the NHS trust', False), ('Adopt the escalation policy', False)]:
+            with self.subTest(words=words):
+                self.assertEqual('council-decides-notifying' in codes(vote(RUTLAND, words, AGREED)), is_kept)
 
 
 class Incidents(Case):
@@ -233,6 +252,19 @@ class Errors(Case):
                     error = self.rejected(create(RUTLAND, kind), typed)
                     self.assertEqual((error.code, error.path, error.nearest), ('unknown-event', 'type', None))
                     self.assertIn('facts looked-after=yes', error.remedy)
+
+    def test_a_fact_in_other_words_never_suggests_a_notification(self):
+        both = 'child-died=yes looked-after=yes'
+        for typed, entry in [('looked-after-child', 'looked-after=yes'), ('child is in care', 'looked-after=yes'),
+                             ('care-leaver', 'care-leaver-under-25=yes'), ('died', 'child-died=yes'),
+                             ('seriously-harmed', 'child-seriously-harmed=yes'),
+                             ('death-in-care', both), ('Death of a looked-after child', both)]:
+            with self.subTest(typed=typed):
+                error = self.rejected(create(RUTLAND, 'incident'), typed)
+                self.assertIsNone(error.nearest)
+                self.assertTrue(error.remedy.endswith('facts ' + entry), error.remedy)
+        for typed in ['child', 'notify-looked-after-death']:
+            self.assertNotIn('=yes', self.rejected(create(RUTLAND, 'incident'), typed).remedy)
 
     def test_a_rejected_choice_names_its_field_and_lists_the_choices(self):
         fund = create(STOCKPORT_2010, 'fund')

@@ -58,6 +58,18 @@ safeguard_motions_new (void)
                                    (GDestroyNotify)g_hash_table_unref);
 }
 
+/* Two proposals can share a rule, as "Summon the trust" and "Summon probation" do. */
+static const char *
+get_motion (const SafeguardVote *vote, SafeguardEvent *event)
+{
+  const char *words = safeguard_event_peek_particular (event, "decision");
+
+  return vote->naming == SAFEGUARD_NAMING_OTHER_NAME
+                 && !safeguard_vote_rule_has_name (vote->rule, words)
+             ? words
+             : get_decision (vote);
+}
+
 SafeguardVote *
 safeguard_motions_add (GHashTable *motions, SafeguardVote *vote, SafeguardEvent *event)
 {
@@ -66,11 +78,14 @@ safeguard_motions_add (GHashTable *motions, SafeguardVote *vote, SafeguardEvent 
   if ((item == NULL && !safeguard_vote_is_on_budget (vote))
       || safeguard_vote_may_be_about_child (vote, event))
     return NULL;
-  if (!g_hash_table_contains (motions, get_decision (vote)))
-    g_hash_table_insert (motions, (gpointer)get_decision (vote),
+
+  const char *motion = get_motion (vote, event);
+
+  if (!g_hash_table_contains (motions, motion))
+    g_hash_table_insert (motions, (gpointer)motion,
                          safeguard_name_table_new (SAFEGUARD_NAME_OF_PERSON, NULL, NULL));
 
-  GHashTable *by_item = g_hash_table_lookup (motions, get_decision (vote));
+  GHashTable *by_item = g_hash_table_lookup (motions, motion);
   gpointer key = (gpointer)(item != NULL ? item : "");
 
   /* A reply by email often leaves out the item of the only budget motion. */
