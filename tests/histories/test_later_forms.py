@@ -56,6 +56,16 @@ class RoutineForm(unittest.TestCase):
                 with self.subTest(then=then, reporter=reporter):
                     self.assertEqual(response(before.then(no(f'{INJURY} {HARM}', reporter))), response(before))
 
+    def test_an_answer_still_counts_after_many_forms(self):
+        for start, role in (LEAD, 'safeguarding-lead'), (WORKER, 'social-worker'):
+            with self.subTest(role):
+                before = play(start, BRUISE, 'wait 1', BRUISE)
+                after = before.then(*['wait 1', no(FORM)] * 4)
+                self.assertEqual(response(after), response(before))
+                answer = no(f'{INJURY} {HARM}', role)
+                self.assertNotEqual(response(after.then(answer)), response(after))
+                self.assertEqual(response(after.then(answer)), response(before.then('wait 4', answer)))
+
     def test_anyone_can_still_end_danger(self):
         for start, then in self.SETTINGS:
             before = play(start, 'facts immediate-danger abuse', then, 'wait 2')

@@ -4,10 +4,26 @@
 
 #include "safeguard-concern-file-private.h"
 
+/* Whether @worry is a judgement of possible harm, which any later answer can narrow. */
+static inline gboolean
+safeguard_worry_is_broad_judgement (const SafeguardWorry *worry)
+{
+  return g_strcmp0 (worry->details.duty, SAFEGUARD_DUTY_POSSIBLE_HARM) == 0;
+}
+
 /* Whether @entry answers the questions about @worry, and is not a form about some later time. */
 gboolean safeguard_concern_is_follow_up (const SafeguardConcernFile *file,
                                          const SafeguardConcernEntry *entry,
                                          const SafeguardWorry *worry);
+/* Sets the entry's `is_routine`. Call it before its answers are applied. */
+void safeguard_concern_check_routine (SafeguardConcernFile *file, SafeguardConcernEntry *entry);
+/* The position of the first worry that the routine form @entry may change with its "no" to @fact.
+ */
+guint safeguard_concern_skip_unaffected (SafeguardConcernFile *file,
+                                         const SafeguardConcernEntry *entry,
+                                         guint fact);
+/* Makes routine forms look at @worry again. Call it whenever a worry is added or changes. */
+void safeguard_worry_note_change (SafeguardConcernFile *file, const SafeguardWorry *worry);
 /* Remembers that @entry's "no" to @fact did not count for @worry, unless it is on a routine form or
  * comes with a report of its own. */
 void safeguard_worry_note_unused_answer (const SafeguardConcernFile *file,

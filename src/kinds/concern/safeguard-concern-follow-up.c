@@ -15,14 +15,20 @@ is_open_to_answers (const SafeguardWorry *worry)
          && safeguard_case_report_find_response (&worry->report) == NULL;
 }
 
+static gboolean
+has_authority (const SafeguardConcernFile *file, const char *role)
+{
+  return role != NULL && g_strcmp0 (file->keeper, SAFEGUARD_ROLE_SOCIAL_WORKER) != 0
+         && (g_strcmp0 (role, file->keeper) == 0 || g_str_equal (role, ROLE_LEAD)
+             || g_str_equal (role, SAFEGUARD_ROLE_SOCIAL_WORKER));
+}
+
 /* Until social care has the report, these people can rule out harm on any form that they sign. */
 static gboolean
 can_rule_out (const SafeguardConcernFile *file, const SafeguardWorry *worry, const char *role)
 {
-  return role != NULL && !safeguard_worry_is (worry, SAFEGUARD_REPORT_WITH_SOCIAL_CARE)
-         && g_strcmp0 (file->keeper, SAFEGUARD_ROLE_SOCIAL_WORKER) != 0
-         && (g_strcmp0 (role, file->keeper) == 0 || g_str_equal (role, ROLE_LEAD)
-             || g_str_equal (role, SAFEGUARD_ROLE_SOCIAL_WORKER));
+  return !safeguard_worry_is (worry, SAFEGUARD_REPORT_WITH_SOCIAL_CARE)
+         && has_authority (file, role);
 }
 
 static gboolean
@@ -62,20 +68,20 @@ has_fact (const GArray *facts, guint fact)
   return FALSE;
 }
 
-/* Whether @entry says "no" to a sign that @worry neither has nor asks about. */
+/* Whether @entry says "no" to a sign that @reported neither has nor leads to a question about. */
 static gboolean
 is_routine_form (const SafeguardConcernFile *file,
                  const SafeguardConcernEntry *entry,
-                 const SafeguardWorry *worry)
+                 const SafeguardFacts *reported)
 {
   const SafeguardSigns *signs = safeguard_duties_peek_signs (file->thresholds->duties);
   g_autoptr (GArray) asked = g_array_new (FALSE, FALSE, sizeof (guint));
 
-  safeguard_signs_add_next (signs, worry->details.facts, asked);
+  safeguard_signs_add_next (signs, reported, asked);
   SAFEGUARD_FACTS_FOREACH (fact, entry->facts)
     if (safeguard_concern_get_truth (entry->facts, (int)fact) == SAFEGUARD_TRUTH_ABSENT
         && safeguard_signs_has (signs, fact) && !has_fact (asked, fact)
-        && safeguard_concern_get_truth (worry->details.facts, (int)fact) != SAFEGUARD_TRUTH_PRESENT)
+        && safeguard_concern_get_truth (reported, (int)fact) != SAFEGUARD_TRUTH_PRESENT)
       return TRUE;
   return FALSE;
 }
@@ -100,7 +106,120 @@ safeguard_concern_is_follow_up (const SafeguardConcernFile *file,
   /* Many people's forms reach social care's record, so an unsigned one may not be its own. */
   return (!safeguard_worry_is (worry, SAFEGUARD_REPORT_WITH_SOCIAL_CARE)
           || g_strcmp0 (role, SAFEGUARD_ROLE_SOCIAL_WORKER) == 0)
-         && (repeats_sign (file, entry, worry) || !is_routine_form (file, entry, worry));
+         && (repeats_sign (file, entry, worry)
+             || !is_routine_form (file, entry, worry->details.facts));
+}
+
+/* --- skipping the reports that a routine form cannot change
+ *
+ * A "no" that does not count still has each open report read again. Doing that for every form would
+ * take quadratic time, so it is repeated only after the report or the case's status has changed. */
+
+static void
+limit_skipping (SafeguardConcernFile *file, guint limit)
+{
+  SafeguardRoutineForms *routine = &file->routine;
+
+  if (limit >= routine->max_skipped)
+    return;
+  for (guint i = safeguard_vocabulary_get_n_facts (file->thresholds->vocabulary); i-- > 0;)
+    routine->n_skipped[i] = MIN (routine->n_skipped[i], limit);
+  routine->max_skipped = limit;
+}
+
+void
+safeguard_worry_note_change (SafeguardConcernFile *file, const SafeguardWorry *worry)
+{
+  limit_skipping (file, worry->position);
+  if (worry->details.facts != NULL)
+    SAFEGUARD_FACTS_FOREACH (fact, worry->details.facts)
+      if (safeguard_concern_get_truth (worry->details.facts, (int)fact) == SAFEGUARD_TRUTH_PRESENT)
+        safeguard_concern_copy_fact (file->routine.signs, worry->details.facts, fact);
+}
+
+/* Lists the case's states and open stages, and counts its reopened tasks. */
+static GBytes *
+describe_status (const SafeguardConcernFile *file)
+{
+  const SafeguardCasework *casework = file->casework;
+  const GPtrArray *states = file->rules->parts[SAFEGUARD_CASEWORK_STATES];
+  guint n_stages = file->rules->parts[SAFEGUARD_CASEWORK_STAGES]->len, n = 0;
+  guint *status = g_new (guint, states->len + n_stages + 1);
+
+  for (guint i = 0; i < states->len; i++)
+    status[n++] = (guint)safeguard_casework_has_state (casework, states->pdata[i]);
+  for (guint i = 0; i < n_stages; i++)
+    status[n++] = casework->periods[i].length;
+  status[n++] = casework->reopened->len;
+  return g_bytes_new_take (status, n * sizeof (guint));
+}
+
+void
+safeguard_concern_check_routine (SafeguardConcernFile *file, SafeguardConcernEntry *entry)
+{
+  SafeguardRoutineForms *routine = &file->routine;
+
+  entry->is_routine
+      = g_str_equal (entry->entry.type, SAFEGUARD_EVENT_FACTS) && entry->facts != NULL
+        && safeguard_facts_fold_present (entry->facts) == 0 && entry->note == NULL
+        && entry->seen == NULL
+        && !has_authority (
+            file, safeguard_concern_read_role (file, entry->entry.event, SAFEGUARD_FACT_REPORTER))
+        && is_routine_form (file, entry, routine->signs);
+  if (!entry->is_routine)
+    return;
+
+  g_autoptr (GBytes) previous = routine->status;
+
+  routine->status = describe_status (file);
+  if (previous == NULL || !g_bytes_equal (previous, routine->status))
+    {
+      routine->status_since = entry->entry.position;
+      limit_skipping (file, 0);
+    }
+}
+
+/* Whether a routine form had @worry read again with the case as it is now, and found no change. */
+static gboolean
+is_up_to_date (const SafeguardConcernFile *file, const SafeguardWorry *worry)
+{
+  const SafeguardConcernEntry *form = (const SafeguardConcernEntry *)worry->report.revised_by;
+  const SafeguardReportMeaning *now = &worry->report.meaning, *before = &worry->report.already[0];
+
+  return form != NULL && form->is_routine && form->entry.position >= file->routine.status_since
+         && now->answer == before->answer && now->severity == before->severity
+         && now->flags == before->flags && !safeguard_worry_is_broad_judgement (worry);
+}
+
+/* Whether neither @entry nor any later routine form can change @worry with a "no" to @fact. */
+static gboolean
+is_unaffected (const SafeguardConcernFile *file,
+               const SafeguardConcernEntry *entry,
+               const SafeguardWorry *worry,
+               guint fact)
+{
+  SafeguardTruth truth = safeguard_concern_get_truth (worry->details.facts, (int)fact);
+
+  if (worry->details.facts == NULL || truth == SAFEGUARD_TRUTH_ABSENT)
+    return TRUE;
+  return truth == SAFEGUARD_TRUTH_UNKNOWN && !worry->is_changed
+         && worry->report.meaning.severity >= SAFEGUARD_SEVERITY_POSSIBLE_HARM
+         && worry->entry->entry.at.day < entry->entry.at.day
+         && (safeguard_case_report_is_history (&worry->report) || is_up_to_date (file, worry));
+}
+
+guint
+safeguard_concern_skip_unaffected (SafeguardConcernFile *file,
+                                   const SafeguardConcernEntry *entry,
+                                   guint fact)
+{
+  guint i = file->routine.n_skipped[fact];
+
+  while (i < file->worries->len && is_unaffected (file, entry, file->worries->pdata[i], fact))
+    i++;
+  file->routine.n_skipped[fact] = i;
+  file->routine.max_skipped = MAX (file->routine.max_skipped, i);
+  return MAX (i, file->n_answered[fact]);
 }
 
 /* --- an answer that did not count */
@@ -113,7 +232,7 @@ safeguard_worry_note_unused_answer (const SafeguardConcernFile *file,
 {
   if ((int)fact == file->danger || entry->entry.has_new_sign
       || safeguard_concern_get_truth (worry->unused, (int)fact) == SAFEGUARD_TRUTH_ABSENT
-      || is_routine_form (file, entry, worry))
+      || is_routine_form (file, entry, worry->details.facts))
     return;
   if (worry->unused == NULL)
     worry->unused = safeguard_facts_new (file->thresholds->vocabulary);
