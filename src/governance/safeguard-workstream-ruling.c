@@ -273,12 +273,11 @@ safeguard_governance_follow_with_vote (SafeguardGovernance *self,
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
   SafeguardProceeding *proceeding = SAFEGUARD_PROCEEDING (workstream);
-  const SafeguardVoteRule *rule;
+  const SafeguardVoteRule *rule = vote->vote->rule;
 
   if (!safeguard_proceeding_check_policy (proceeding, self->layers, error)
       || !safeguard_governance_check_policy (self, vote->vote->governance, error))
     return NULL;
-  rule = safeguard_governance_find_vote (self, vote->vote->rule->id, error);
   if (g_strcmp0 (rule->settles_kind, proceeding->kind) != 0)
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_OTHER_DECISION, NULL, NULL,
