@@ -240,8 +240,18 @@ evaluate (SafeguardBatch *self, SafeguardAreaRecord *record, GError **error)
                                 : safeguard_area_record_evaluate_at (record, options->loading.now,
                                                                      options->known, error);
 
-  if (result != NULL)
-    safeguard_used_rules_add (&options->used, result->context.policy);
+  if (result == NULL)
+    return NULL;
+  safeguard_used_rules_add (&options->used, result->context.policy);
+  /* A meeting keeps the rules of its own date, but the list must say if they have expired since. */
+  if (safeguard_layers_get_on (SAFEGUARD_RULING (result)->layers) < result->context.at.day)
+    {
+      g_autoptr (SafeguardPolicy) current
+          = safeguard_area_get_policy (record->area, result->context.at.day, NULL);
+
+      if (current != NULL)
+        safeguard_used_rules_add_expired (&options->used, current);
+    }
 
   return result;
 }

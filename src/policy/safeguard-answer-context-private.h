@@ -26,6 +26,8 @@ typedef struct
 void safeguard_stand_ins_add (GPtrArray *stand_ins, SafeguardPolicy *policy);
 /* Notes it if @policy is not its area's current edition, or lacks an overlay that has expired. */
 void safeguard_used_rules_add (const SafeguardUsedRules *self, SafeguardPolicy *policy);
+/* Notes only its expired overlays. */
+void safeguard_used_rules_add_expired (const SafeguardUsedRules *self, SafeguardPolicy *policy);
 /* Names each expired overlay, and says if the packs are old. (transfer full) (nullable) */
 char *safeguard_answer_context_describe_old_rules (const SafeguardAnswerContext *self);
 /* Takes the contents of @parts, which must have a headline. (transfer full) */

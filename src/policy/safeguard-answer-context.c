@@ -33,16 +33,22 @@ safeguard_stand_ins_add (GPtrArray *stand_ins, SafeguardPolicy *policy)
 }
 
 void
-safeguard_used_rules_add (const SafeguardUsedRules *self, SafeguardPolicy *policy)
+safeguard_used_rules_add_expired (const SafeguardUsedRules *self, SafeguardPolicy *policy)
 {
   const char *expired
       = safeguard_layers_get_expired_overlays (safeguard_policy_peek_layers (policy));
 
-  if (safeguard_policy_get_notice (policy) != NULL)
-    safeguard_stand_ins_add (self->stand_ins, policy);
   if (expired != NULL
       && !g_ptr_array_find_with_equal_func (self->expired, expired, g_str_equal, NULL))
     g_ptr_array_add (self->expired, g_strdup (expired));
+}
+
+void
+safeguard_used_rules_add (const SafeguardUsedRules *self, SafeguardPolicy *policy)
+{
+  if (safeguard_policy_get_notice (policy) != NULL)
+    safeguard_stand_ins_add (self->stand_ins, policy);
+  safeguard_used_rules_add_expired (self, policy);
 }
 
 char *
