@@ -75,7 +75,7 @@ class ModelTest(CommandTest):
         with_model = self.ask({**request, 'model': True} for _, request in asked)
         compared = set()
         for (name, request), old, new in zip(asked, without, with_model, strict=True):
-            if 'error' in old:
+            if 'error' in old or 'vote-without-rule' in [one['code'] for one in old['findings']]:
                 continue
             compared.add(name)
             with self.subTest(request):

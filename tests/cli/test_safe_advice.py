@@ -69,7 +69,7 @@ class EveryFact(AdviceTest):
         of_concerns, of_incidents = national_facts('england-duties'), national_facts('england-incidents')
         self.assertGreater(len(of_concerns), 60)
         reached = {*self.find_words(of_concerns, 'assess'), *self.find_words(of_incidents, 'incident')}
-        self.assertEqual({*of_concerns, *of_incidents} - reached, set(reasons))
+        self.assertEqual({*of_concerns, *of_incidents, *national_facts('england-2015')} - reached, set(reasons))
         self.assertTrue(all(len(reason.split()) > 3 for reason in reasons.values()))
 
     def test_words_never_get_less_than_the_ids_that_they_suggest(self):

@@ -37,8 +37,10 @@ class Tonight(CommandTest):
         return self.answer('due', '--lapsed', *asked)['result'].get('at_once')
 
     def test_what_has_ended_is_told_so(self):
-        self.assertTrue(self.text('due', 'police protection', '2026-01-05 09:00', '--at', '2026-01-09').startswith(
-            'Police protection ended on Thu 8 Jan 2026'))
+        asked = ('due', 'police protection', '2026-01-05 09:00', '--at')
+        self.assertTrue(self.text(*asked, '2026-02-09').startswith('Police protection ended on Thu 8 Jan 2026'))
+        self.assertEqual(self.text(*asked, '2026-01-09').splitlines()[:2],
+                         ['Find out today where the child is', 'Police protection ended on Thu 8 Jan 2026 09:00'])
 
     def test_what_is_owed_at_once(self):
         for what, when, first, ring in ASKED:
