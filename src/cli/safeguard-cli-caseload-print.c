@@ -73,7 +73,7 @@ format_plain (SafeguardTable *table, guint row, const char *id)
   char text[G_ASCII_DTOSTR_BUF_SIZE];
 
   if (date != NULL)
-    return safeguard_day_number_to_text (safeguard_day_number_from_date (date));
+    return safeguard_day_number_to_text (g_date_get_julian (date));
   if (!safeguard_table_has_number (table, row, column))
     return g_strdup (safeguard_table_get_text (table, row, column));
 
