@@ -137,6 +137,11 @@ class OldPacks(OldRulesTest):
         record = self.open(years_after(PACKS, 4), area='rutland').load(self.concern().to_json())
         self.assertNotIn(' old', record.evaluate(PACKS).summary.caveat)
 
+    def test_a_new_overlay_is_printed_without_it(self):
+        text = self.command(years_after(PACKS, 4), 'policy', 'new', '--starter', 'rutland')
+        self.assertIn('overlays: rutland', text)
+        self.assertNotIn('years old', text)
+
 
 class BankHolidays(OldRulesTest):
     def test_a_later_date_says_where_the_list_ends(self):

@@ -24,7 +24,7 @@ struct _SafeguardCaseload
   SafeguardDayNumber last_told; /* that date */
   guint population;             /* the area's child population, or 0 */
   gint population_year;         /* the year of the mid-year estimate, or 0 */
-  SafeguardLayers *layers; /* of the rules for the end of the period */
+  SafeguardLayers *layers;      /* of the rules for the end of the period */
   char *edition;
   char *authority;            /* from the files or the request; its number if it has one */
   GArray *duties;             /* of SafeguardCaseDuty, in the order of the children */
