@@ -51,8 +51,9 @@ class Partnership:
         day = self.start
         first = self.meet('M1', day)
         first.add('item', at=day, item='Budget')
-        # Stockport's arrangements have no votes.
-        if 'oneOf' in first.describe('vote')['properties']['decision']:
+        # Stockport's arrangements have no rule for this vote, so its outcome would be undecided.
+        if 'approve-budget' in [choice['enum'][0] for choice
+                                in first.describe('vote')['properties']['decision'].get('oneOf', [])]:
             first.add('vote', dict.fromkeys(self.partners, 'yes'), at=day, decision='approve-budget')
         else:
             first.add('decision', at=day, what='Approve the budget')

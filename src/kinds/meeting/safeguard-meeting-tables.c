@@ -245,6 +245,8 @@ name_outcome (SafeguardResult *result, const SafeguardMeetingDecision *decision)
     return "Confirmed";
   if (decision->is_rejected && decision->is_agreed)
     return "Rejected";
+  if (decision->vote != NULL && safeguard_vote_has_no_rule (decision->vote->vote))
+    return "Undecided";
   if (decision->vote != NULL)
     return outcomes[decision->vote->outcome - 1];
   if (safeguard_meeting_get_decision_quorum (result, event) == SAFEGUARD_QUORATE_NO)

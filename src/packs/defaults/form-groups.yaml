@@ -65,7 +65,7 @@ stages:
     The risk: [raised, scored, escalated, reviewed, closed, reopened]
   partnership:
     Members and posts: [appointed, delegat*, substitute-named, stood-down, organisation-joined]
-    Duties and scrutiny: [duty-done, requested, submitted, evidenced, scrutinised]
+    Duties and scrutiny: [duty-done, team-established, requested, submitted, evidenced, scrutinised]
     Priorities and reports: [priority-*, "*-reported", trainer*]
   any:
     Danger to a child: [immediate-risk*]

@@ -31,7 +31,7 @@ const leading = (says, to, before = () => {}) => element('a', {class: 'govuk-lin
  * @param {number} number
  * @param {string} says
  * @param {string} to
- * @param {{before?: () => void, isLate?: boolean}} [options]
+ * @param {{before?: () => void, isLate?: boolean}} options
  */
 const big = (number, says, to, {before, isLate} = {}) => element('li', {class: isLate ? 'sg-late' : null},
   element('b', {}, count(number)), ' ', number === 0 ? says : leading(says, to, before));
