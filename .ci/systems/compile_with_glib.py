@@ -16,6 +16,8 @@ from pathlib import Path
 GLIB_FOLDER = re.compile(r'-I.*/(glib-2\.0|gio-unix-2\.0)(/include)?$')
 # Each is followed by a file that the compiler would write.
 OUTPUTS = ('-o', '-MQ', '-MF')
+# A newer GLib's own macros give warnings, such as for nested calls to g_string_append().
+WARNINGS = ('-Wno-error', '-Werror=invalid-pch')
 
 
 def adapt(command: str, folders: list[Path]) -> list[str]:
@@ -41,7 +43,7 @@ def main(build: Path, root: Path) -> int:
         precompiled = root / 'precompiled' / Path(entry['output']).parent.name
         precompiled.mkdir(parents=True, exist_ok=True)
         output = ['-o', str(precompiled / f'{name}.gch')] if name.endswith('.h') else ['-fsyntax-only']
-        done = subprocess.run([*adapt(entry['command'], [precompiled, *folders]), '-Werror=invalid-pch', *output],
+        done = subprocess.run([*adapt(entry['command'], [precompiled, *folders]), *WARNINGS, *output],
                               cwd=build, capture_output=True, text=True, check=False)
         if done.returncode != 0:
             print(done.stderr, end='')
