@@ -116,7 +116,7 @@ class Votes(Case):
                 with self.subTest(setting=setting, decision=decision):
                     result = vote(setting, decision, SPLIT)
                     self.assertEqual(result.votes[0].outcome, 'undecided')
-                    self.assertEqual([row['outcome'] for row in result.table('decisions')], ['Undecided'])
+                    self.assertEqual(result.table('decisions').rows[0]['outcome'], 'Undecided')
                     self.assertIn('vote-without-rule', codes(result))
                     self.assertIn('voted against', rows(result)['vote'])
                     self.assertNotIn('due', states(result).values())
