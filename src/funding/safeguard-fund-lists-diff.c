@@ -165,7 +165,7 @@ kept_text (const SafeguardReserveRule *reserve)
 static char *
 describe_minimum (const SafeguardReserveRule *reserve)
 {
-  gint64 pence = safeguard_reserve_rule_get_minimum (reserve);
+  gint64 pence = reserve->minimum;
 
   return pence > 0 ? safeguard_pence_to_text (pence) : NULL;
 }

@@ -56,6 +56,7 @@ typedef struct
   char *purpose;
   char *draw_down; /* NULL: no source says when it may be drawn on */
   char *gap;       /* the gap about that, or NULL */
+  gint64 minimum;  /* in pence, or 0 for none */
   gboolean outside;
   int heading; /* the income heading for money that is drawn */
   int cost;    /* the spending that it is for, or SAFEGUARD_NO_HEADING */

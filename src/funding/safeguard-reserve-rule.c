@@ -2,32 +2,21 @@
 /* Makes, copies and frees the rules for one reserve. */
 #include "safeguard-reserves-private.h"
 
-/* Every module can see a SafeguardReserveRule, through the policy. What only the fund needs is kept
- * behind it, as GLib does for a GArray. So a rule must never be copied by value, or made elsewhere.
- */
-typedef struct
-{
-  SafeguardReserveRule rule;
-  gint64 minimum;
-} Reserve;
-
-G_STATIC_ASSERT (G_STRUCT_OFFSET (Reserve, rule) == 0);
-
 SafeguardReserveRule *
 safeguard_reserve_rule_new (gint64 minimum)
 {
-  Reserve *self = g_new0 (Reserve, 1);
+  SafeguardReserveRule *self = g_new0 (SafeguardReserveRule, 1);
 
-  self->rule.heading = self->rule.cost = SAFEGUARD_NO_HEADING;
+  self->heading = self->cost = SAFEGUARD_NO_HEADING;
   self->minimum = minimum;
 
-  return &self->rule;
+  return self;
 }
 
 SafeguardReserveRule *
 safeguard_reserve_rule_copy (const SafeguardReserveRule *self)
 {
-  SafeguardReserveRule *copy = g_memdup2 (self, sizeof (Reserve));
+  SafeguardReserveRule *copy = g_memdup2 (self, sizeof *self);
 
   copy->id = g_strdup (self->id);
   copy->name = g_strdup (self->name);
@@ -50,12 +39,6 @@ safeguard_reserve_rule_free (SafeguardReserveRule *self)
   g_free (self->gap);
   g_clear_object (&self->citations);
   g_free (self);
-}
-
-gint64
-safeguard_reserve_rule_get_minimum (const SafeguardReserveRule *self)
-{
-  return ((const Reserve *)self)->minimum;
 }
 
 guint

@@ -10,11 +10,9 @@
 #define SAFEGUARD_USUAL_RESERVE "review-reserve"
 #define SAFEGUARD_USUAL_RESERVE_NAME "Reserve for reviews"
 
-/* Every rule must be made by one of these two functions. @minimum is in pence, or 0 for none. */
 SafeguardReserveRule *safeguard_reserve_rule_new (gint64 minimum);
 SafeguardReserveRule *safeguard_reserve_rule_copy (const SafeguardReserveRule *self);
 void safeguard_reserve_rule_free (SafeguardReserveRule *self);
-gint64 safeguard_reserve_rule_get_minimum (const SafeguardReserveRule *self);
 /* The rules' own reserves come first. Any others were added by a record. */
 guint safeguard_funding_count_listed_reserves (const SafeguardFunding *self);
 

@@ -20,7 +20,7 @@ static void
 report_holding (SafeguardOutlook *self, guint position, SafeguardHolding holding)
 {
   const SafeguardReserveRule *reserve = safeguard_funding_get_reserve (self->funding, position);
-  gint64 least = safeguard_reserve_rule_get_minimum (reserve);
+  gint64 least = reserve->minimum;
   gboolean is_known = holding.is_recorded && !holding.is_overdrawn;
   g_autofree char *name = safeguard_summary_make_sentence (reserve->name);
   g_autofree char *pence = safeguard_pence_to_text (holding.pence);
