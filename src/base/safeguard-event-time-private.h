@@ -4,8 +4,8 @@
 #include "safeguard-moment-private.h"
 
 /* Databases, spreadsheets and date pickers write a date as midnight. So an event that is added at
- * midnight in London has only a date. The older API needs a time for a limit in hours, so it keeps
- * midnight. So do a loaded record and the time of a result. */
+ * midnight in London has only a date. A subject handle needs a time for a limit in hours, so it
+ * keeps midnight. So do a loaded record and the time of a result. */
 SafeguardMoment safeguard_moment_for_event (SafeguardMoment given);
 /* Why safeguard_moment_parse() rejects @text, without repeating it. Returns a static string, or
  * NULL if there is no more to say than the error's code does. */

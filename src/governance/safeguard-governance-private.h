@@ -139,7 +139,7 @@ struct _SafeguardGovernance
   char *two_seats_gap;
   GListModel *two_seats_citations;
   SafeguardBody *other_groups;          /* the rules for a group that is not listed; or NULL */
-  const SafeguardVoteRule *other_votes; /* the rule for a decision that is not listed; or NULL */
+  const SafeguardVoteRule *other_votes; /* the rule for a decision that is not listed */
   SafeguardAssuranceRules *assurance;
   GPtrArray *screens;         /* of SafeguardScreen: wording for who decides what */
   GPtrArray *roles;           /* of SafeguardProvision, about each group, office and member */

@@ -75,7 +75,7 @@ char *safeguard_attendee_describe_agency (const SafeguardAttendee *self,
 
 /* Whether a rule is the model's, even if it has been adopted. @citations may be NULL. */
 gboolean safeguard_citations_are_of_model (GListModel *citations);
-/* Applies the standing order on deputies, which the older API does not have. Each takes their
+/* Applies the standing order on deputies, which the subject handle lacks. Each takes their
  * agency's place, and counts if they were named or have authority. Call it after adding everyone.
  */
 void safeguard_meeting_seat_substitutes (SafeguardMeeting *self);
@@ -223,7 +223,7 @@ struct _SafeguardMeetingRuling
   SafeguardIndex *items;     /* by id */
   guint *spells;             /* of each item; see safeguard_roll_start() */
   guint8 *item_answers;      /* of each item: a SafeguardQuorate */
-  SafeguardSitting *sitting; /* NULL in the older API */
+  SafeguardSitting *sitting; /* NULL for a subject handle */
   gboolean is_whole;         /* the answer is for the whole sitting, and not for the time @at */
 };
 
