@@ -257,6 +257,13 @@ class DeathInCare(unittest.TestCase):
         history = facts(0, HARMED, 'looked-after', 'in-area', age=15), facts(7, SUSPECTED), facts(10, 'child-died')
         self.assertEqual(Incident(11, *history).deadline(OFSTED), ('due', 17))
 
+    def test_it_is_in_time_if_the_child_dies_after_a_referral(self):
+        harm = facts(0, HARMED, SUSPECTED, 'looked-after', 'in-area', age=15), (1, NOTIFY)
+        for entry, (told, state) in itertools.product(([(2, REFERRAL)], [(2, TICK)]), ((29, 'met'), (42, 'met-late'))):
+            with self.subTest(entry=entry, told=told):
+                incident = Incident(62, *harm, *entry, facts(28, 'child-died'), (told, OFSTED))
+                self.assertEqual(incident.clock('notify-looked-after-death').state, state)
+
 
 class OldRules(unittest.TestCase):
     def review(self, today, *entries):
