@@ -254,6 +254,11 @@ class Hints(CommandTest):
             self.assertNotIn(hint, error['message'] + error['remedy'])
             self.assertTrue((error['message'] + error['remedy']).isprintable())
 
+    def test_a_hint_is_kept_when_its_error_is_given_the_choices(self):
+        self.assertEqual(self.run_command('new', 'concern', 'c.json', '--area', 'leeds')[0], 0)
+        words = 'add', 'c.json', 'facts', 'reporter=wizard'
+        self.assertIn("'safeguard add FILE TYPE --list'", ' '.join(self.run_command(*words)[2].split()))
+
     def test_only_people_get_the_hint_in_a_reports_notice(self):
         name = self.file('actions.csv', 'Action,Owner,Due\nWrite the plan,Police,31/02/2025\n')
         words = 'report', name, '--year', '2025-26'
