@@ -72,7 +72,7 @@ class Extracts(CommandTest):
         for what, extract, told in (
                 ('another date-format', NAMES + rows, 'april.csv:2: date: '),
                 ('no names', GOOD[len(NAMES):], 'columns: {date: 1, description: 2, amount: 3}'),
-                ('a workbook', b'PK\x03\x04' + bytes(40), 'a workbook (.xlsx or .ods)'),
+                ('a damaged workbook', b'PK\x03\x04' + bytes(40), 'the workbook is damaged'),
                 ('a table of a web page', '<html><table><tr><td>J Smith', 'a web page'),
                 ('nothing', '', 'the extract has no rows'),
                 ('a year that is a slip', NAMES + '05/04/1817,J Smith,5\n', 'april.csv:2: date: ')):

@@ -285,7 +285,7 @@ funding:
     police: {name: the police, heading: contributions, cite: {document: rules}}
     schools: {name: the schools, heading: grants, cite: {document: rules}}
   reserves:
-    reviews: {name: Kept for reviews, purpose: what reviews cost, heading: drawn, cite: {document: rules}}
+    reviews: {name: Kept for reviews, minimum: "£5,000", purpose: what reviews cost, heading: drawn, cite: {document: rules}}
     training: {name: Kept for training, purpose: what training costs, heading: grants, cite: {document: rules}}
   shares:
     says: The police give a flat sum and each school a little; the others pay the rest.
