@@ -108,9 +108,9 @@ class ZipTest(CommandTest):
         facts = dict.fromkeys(['child-died', 'abuse-or-neglect-known-or-suspected', 'in-area'], True)
         for event, fields in (('facts', facts), ('authority-aware', {'at': '2026-12-22'})):
             record = json.loads(post('add', record=record, type=event, fields=fields))['record']
-        due = {item['act']: item['due'] for item in json.loads(post('evaluate', record=record))['checklist']}
+        checklist = json.loads(post('evaluate', record=record))['checklist']
         # 5 working days, across the bank holidays on 25 and 28 December.
-        self.assertEqual(due['notification-sent'], '2026-12-31')
+        self.assertEqual([item['due'] for item in checklist if item['act'] == 'notification-sent'], ['2026-12-31'])
         word = post('file', record=record, document={'name': 'rapid-review'})
         self.assertIn(b'Leeds', zipfile.ZipFile(io.BytesIO(word)).read('word/document.xml'))
         post('evaluate', 401, 'wrong', record=record)
