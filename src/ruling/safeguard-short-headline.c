@@ -29,6 +29,19 @@ safeguard_short_headline_new (const char *act, const char *by, gboolean is_late)
 }
 
 char *
+safeguard_short_headline_cut (const char *text, glong most)
+{
+  if (g_utf8_strlen (text, -1) <= most)
+    return g_strdup (text);
+
+  const char *end = g_utf8_offset_to_pointer (text, MAX (most, 1) - 1);
+  const char *blank = g_strrstr_len (text, end - text, " ");
+  g_autofree char *kept = g_strndup (text, (gsize)((blank != NULL ? blank : end) - text));
+
+  return g_strconcat (kept, "\xe2\x80\xa6", NULL);
+}
+
+char *
 safeguard_short_headline_trim (char *text)
 {
   if (text != NULL && g_str_has_suffix (text, "."))

@@ -265,6 +265,24 @@ class DeathInCare(unittest.TestCase):
                 self.assertEqual(incident.clock('notify-looked-after-death').state, state)
 
 
+class ShortHeadline(unittest.TestCase):
+    def test_it_fits_and_gives_no_guess_as_a_fact(self):
+        undecided = facts(0, HARMED, 'in-area', age=4)
+        histories = [START, [undecided, *safe(0)], [DeathInCare.DEATHS[1], *safe(0)], [*START, (0, AWARE), (1, NOTIFY)],
+                     [*START, (1, NOTIFY)]]
+        for history, area, today in itertools.product(histories, FIRST_DAYS, (1, 3, 9, 40)):
+            with self.subTest(history=history, area=area, today=today):
+                incident = Incident(today, *history, area=area)
+                short = incident.result.summary.short
+                self.assertIn(len(short), range(1, 50))
+                guesses = [clock.due for clock in incident.result.clocks if clock.assumed and clock.due]
+                if any(f'{due.day} {due:%b}' in short for due in guesses):
+                    self.assertIn('assumed', short)
+
+    def test_it_keeps_the_date_and_the_action(self):
+        self.assertEqual(Incident(1, *START).result.summary.short, 'By 9 Mar: notify the national panel (assumed)')
+
+
 class OldRules(unittest.TestCase):
     def review(self, today, *entries):
         return Incident(today, *START, *entries, area='stockport').clock('rapid-review')

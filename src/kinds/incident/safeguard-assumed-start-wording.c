@@ -8,6 +8,8 @@
 #include "safeguard-ids-private.h"
 #include "safeguard-review-checklist-private.h"
 #include "safeguard-review-terms-private.h"
+#include "safeguard-short-headline-private.h"
+#include "safeguard-text-private.h"
 
 /* Whether @clock assumes the date of the event in @group. */
 static gboolean
@@ -31,12 +33,41 @@ qualify (const SafeguardIncidentPlan *self, const char *key, const char *text)
                                      (const char *[]){"{step}", words, NULL});
 }
 
-static void
-qualify_in_place (const SafeguardIncidentPlan *self, const char *key, char **text)
+/* Marks a short headline if it gives the date @due, or if @always is set. To make room for the
+ * mark, the date loses its weekday and year, and then any other words are cut. (transfer full) */
+static char *
+qualify_short (const SafeguardIncidentPlan *self,
+               const char *text,
+               SafeguardDayNumber due,
+               gboolean always)
 {
-  g_autofree char *old = *text;
+  if (text == NULL)
+    return NULL;
 
-  *text = qualify (self, key, old);
+  g_autofree char *mark = qualify (self, "short", "");
+  glong room = SAFEGUARD_BRIEF_MAX_LETTERS - g_utf8_strlen (mark, -1);
+  g_autofree char *day = safeguard_day_number_to_text (due);
+  g_auto (GStrv) words = g_strsplit (day, " ", -1);
+  g_autofree char *day_and_month = g_strjoin (" ", words[1], words[2], NULL);
+  g_autoptr (GString) shorter = g_string_new (text);
+
+  if (g_string_replace (shorter, day, day_and_month, 1) == 0 && !always)
+    return g_strdup (text);
+
+  g_autofree char *cut
+      = safeguard_short_headline_cut (g_utf8_strlen (text, -1) > room ? shorter->str : text, room);
+
+  return qualify (self, "short", cut);
+}
+
+static void
+mark_answer (const SafeguardIncidentPlan *self, const SafeguardItemParts *item)
+{
+  SafeguardSummaryParts *answer = &self->plan->answer;
+  gboolean leads = item->advice_place == 1 || item->state == SAFEGUARD_ITEM_STATE_OVERDUE;
+
+  safeguard_text_take (&answer->headline, qualify (self, "do", answer->headline));
+  safeguard_text_take (&answer->brief, qualify_short (self, answer->brief, item->due, leads));
 }
 
 /* Lists and papers take their words from the item. A headline is often shown by itself. */
@@ -46,14 +77,11 @@ mark_item (const SafeguardIncidentPlan *self, SafeguardChecklistItem *item)
   SafeguardItemParts parts = *safeguard_checklist_item_peek_parts (item);
   g_autofree char *label = qualify (self, "do", safeguard_checklist_item_get_to_do_label (item));
   g_autofree char *headline = qualify (self, "do", parts.headline);
-  g_autofree char *brief = qualify (self, "short", parts.brief);
+  g_autofree char *brief = qualify_short (self, parts.brief, parts.due, TRUE);
   g_autofree char *ending = qualify (self, "do", parts.overdue_headline);
 
   if (item == self->plan->also_asked)
-    qualify_in_place (self, "do", &self->plan->answer.headline);
-  if (item == self->plan->also_asked
-      && (parts.advice_place == 1 || parts.state == SAFEGUARD_ITEM_STATE_OVERDUE))
-    qualify_in_place (self, "short", &self->plan->answer.brief);
+    mark_answer (self, &parts);
   parts.assumes_start = TRUE;
   parts.to_do_label = label;
   /* After an extension, these give the date that the national panel agreed. */
