@@ -222,6 +222,12 @@ class TaskForTheDate(unittest.TestCase):
             with self.subTest(later):
                 self.assertEqual(Incident(60, *in_care, *later).deadline(OFSTED), ('overdue', 17))
 
+    def test_a_tick_does_not_turn_the_guess_into_a_restart(self):
+        history = facts(0, HARMED, 'in-area', age=4), (0, REFERRAL), facts(10, SUSPECTED)
+        for sent in 14, 21:
+            clocks = [Incident(30, *history, *tick, (sent, NOTIFY)).clock() for tick in ([], [(12, TICK)])]
+            self.assertEqual(*[(clock.state, clock.due) for clock in clocks])
+
 
 class DeathInCare(unittest.TestCase):
     """Ofsted must be told whatever the cause, so a later suspicion of abuse gives no more time."""
@@ -278,6 +284,12 @@ class ShortHeadline(unittest.TestCase):
                 guesses = [clock.due for clock in incident.result.clocks if clock.assumed and clock.due]
                 if any(f'{due.day} {due:%b}' in short for due in guesses):
                     self.assertIn('assumed', short)
+
+    def test_a_step_with_no_date_keeps_its_words(self):
+        overdose = facts(0, HARMED, SUSPECTED, 'in-area', 'overdose', age=14)
+        for history, word in ((overdose, 'ambulance'), (facts(0, HARMED, 'in-area', age=4), 'panel')):
+            with self.subTest(word):
+                self.assertEqual(Incident(9, history, *safe(0)).result.summary.short.split()[-1], word)
 
     def test_it_keeps_the_date_and_the_action(self):
         self.assertEqual(Incident(1, *START).result.summary.short, 'By 9 Mar: notify the national panel (assumed)')

@@ -60,14 +60,32 @@ qualify_short (const SafeguardIncidentPlan *self,
   return qualify (self, "short", cut);
 }
 
+/* A first step that is needed now has the short headline to itself. */
+static gboolean
+has_step_for_now (const SafeguardPlan *plan)
+{
+  for (guint i = 0; i < plan->items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->items->pdata[i]);
+
+      if (item->advice_place == 1 && item->urgency == SAFEGUARD_URGENCY_NOW)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 static void
 mark_answer (const SafeguardIncidentPlan *self, const SafeguardItemParts *item)
 {
   SafeguardSummaryParts *answer = &self->plan->answer;
-  gboolean leads = item->advice_place == 1 || item->state == SAFEGUARD_ITEM_STATE_OVERDUE;
+  gboolean leads
+      = item->advice_place == 1
+        || (item->state == SAFEGUARD_ITEM_STATE_OVERDUE && !has_step_for_now (self->plan));
 
   safeguard_text_take (&answer->headline, qualify (self, "do", answer->headline));
-  safeguard_text_take (&answer->brief, qualify_short (self, answer->brief, item->due, leads));
+  safeguard_text_take (
+      &answer->brief, qualify_short (self, answer->brief, item->due, leads && !item->is_undecided));
 }
 
 /* Lists and papers take their words from the item. A headline is often shown by itself. */
@@ -77,7 +95,7 @@ mark_item (const SafeguardIncidentPlan *self, SafeguardChecklistItem *item)
   SafeguardItemParts parts = *safeguard_checklist_item_peek_parts (item);
   g_autofree char *label = qualify (self, "do", safeguard_checklist_item_get_to_do_label (item));
   g_autofree char *headline = qualify (self, "do", parts.headline);
-  g_autofree char *brief = qualify_short (self, parts.brief, parts.due, TRUE);
+  g_autofree char *brief = qualify_short (self, parts.brief, parts.due, !parts.is_undecided);
   g_autofree char *ending = qualify (self, "do", parts.overdue_headline);
 
   if (item == self->plan->also_asked)
