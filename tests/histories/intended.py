@@ -28,6 +28,13 @@ def is_referred_soon_after_assessment(case):
                     and (case.now.date() - item.done).days <= DAYS_BEFORE_REFERRAL for item in case.result.checklist))
 
 
+def is_started_by_a_no(loss):
+    """Whether the task is missing after a form that only says "no", and was not open before it."""
+    answers = [word for word in loss.case.moves[-1].split()[1:] if not word.startswith(('id=', 'at=', 'reporter='))]
+    return (loss.event == 'facts' and loss.task.id not in loss.case.before.view.ids
+            and all(word.endswith('=no') for word in answers))
+
+
 @intended
 def assessed_before_care(loss):
     """A referral starts no second assessment for a child in care who was assessed shortly before."""
@@ -39,6 +46,11 @@ def assessed_before_care(loss):
 @intended
 def started_by_an_unrelated_no(loss):
     """A "no" to another question does not read an answered report again, so it starts no task for that report."""
-    answers = [word for word in loss.case.moves[-1].split()[1:] if not word.startswith(('id=', 'at=', 'reporter='))]
-    return (loss.what == 'medical-assessment' and loss.event == 'facts'
-            and loss.task.id not in loss.case.before.view.ids and all(word.endswith('=no') for word in answers))
+    return loss.what == 'medical-assessment' and is_started_by_a_no(loss)
+
+
+@intended
+def harm_is_still_to_be_decided(loss):
+    """A "no" that does not count leaves today's decision on harm open, so the tasks for a lesser need wait for it."""
+    return (loss.what in ('consider-need', 'begin-early-help', 'decide-response', 'manager-review/delay', 'see-child')
+            and is_started_by_a_no(loss) and 'decide-on-harm' in loss.case.view.steps - loss.old.steps)
