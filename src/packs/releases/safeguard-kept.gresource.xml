@@ -12,5 +12,6 @@
     <file alias="2027.01.02">2027.01.02.zip</file>
     <file alias="2027.01.03">2027.01.03.zip</file>
     <file alias="2027.01.04">2027.01.04.zip</file>
+    <file alias="2027.01.05">2027.01.05.zip</file>
   </gresource>
 </gresources>
