@@ -163,7 +163,7 @@ test('the list has every open task of every kind, and names a damaged file', {sk
   const page = await pages.open();
   await choose(page, [...cases.map(({record}, index) => fileOf(`${index}.json`, record)),
     fileOf('damaged.json', recordOf('risk', 'X', 'atlantis', []))]);
-  const rows = await page.locator('.sg-tasks > li').allInnerTexts();
+  const rows = await page.locator('.sg-task-rows > li').allInnerTexts();
   const tasks = cases.flatMap(one => Object.values(one.tasks));
   assert.deepEqual((await page.innerText('#errors')).match(/\w+\.json/g), ['damaged.json']);
   assert.equal(rows.length, cases.reduce((total, one) => total + one.n_waiting, tasks.length));
