@@ -243,8 +243,8 @@ save_to_held (SafeguardAreaRecord *self, SafeguardHeldFile *file, const char *pa
  * not changed. Only you can read a new file. Everyone keeps their access to an existing file, and a
  * symbolic link is followed.
  *
- * It never loses another writer's entry, and never restores erased text. So it replaces a file only
- * if that is empty, or if all of these are true:
+ * On a local disk, it never loses another writer's entry, and never restores erased text. So it
+ * replaces a file only if that is empty, or if all of these are true:
  *
  * - The file has one readable record, with the same area, kind and id.
  * - This record has all of the file's entries, apart from what it has erased.
@@ -252,6 +252,10 @@ save_to_held (SafeguardAreaRecord *self, SafeguardHeldFile *file, const char *pa
  *
  * Otherwise it changes nothing, and fails with %SAFEGUARD_ERROR_SAVE_CONFLICT. Load the record
  * again with [method@Area.load_file], repeat your change, and save that.
+ *
+ * Several writers can lose entries on a network drive. An SMB share that cannot replace the file
+ * safely gives %SAFEGUARD_ERROR_FILE_UNWRITABLE. So does a drive that may have deleted the old
+ * file. The record is then kept beside it as `NAME.unsaved`, which the error names.
  *
  * The other errors are %SAFEGUARD_ERROR_FILE_UNWRITABLE, which includes giving up on a lock,
  * %SAFEGUARD_ERROR_FILE_UNREADABLE and %SAFEGUARD_ERROR_TOO_LARGE. If the unsaved record reports

@@ -21,6 +21,7 @@ struct _SafeguardHeldFile
   GFile *file;
   char *before; /* its tag, which changes when it is written to, or NULL if there is no file yet */
   HANDLE lock;
+  gboolean may_have_deleted;
 };
 
 static HANDLE
@@ -120,7 +121,7 @@ safeguard_held_file_has_changed (const SafeguardHeldFile *self)
 {
   g_autofree char *now = tag_of (self->file);
 
-  return g_strcmp0 (now, self->before) != 0;
+  return !self->may_have_deleted && g_strcmp0 (now, self->before) != 0;
 }
 
 gboolean
@@ -130,7 +131,8 @@ safeguard_held_file_replace (SafeguardHeldFile *self, GBytes *content, GError **
                                   .content = content,
                                   .force = TRUE,
                                   .must_be_new = self->before == NULL,
-                                  .is_held = TRUE};
+                                  .is_held = TRUE,
+                                  .may_have_deleted = &self->may_have_deleted};
 
   if (safeguard_held_file_has_changed (self))
     return safeguard_output_fail (self->path, "another program changed it at the same time",

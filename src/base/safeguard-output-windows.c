@@ -106,6 +106,35 @@ move_into_place (const Draft *draft, gboolean is_new)
   return why;
 }
 
+/* Returns the path to which the draft was moved, or NULL. (transfer full) */
+static char *
+keep_draft (const Draft *draft, const char *target)
+{
+  for (guint number = 1; number <= SAFEGUARD_MAX_UNSAVED; number++)
+    {
+      g_autofree char *path = safeguard_path_for_unsaved (target, number);
+      g_autofree wchar_t *name = (wchar_t *)g_utf8_to_utf16 (path, -1, NULL, NULL, NULL);
+      DWORD why = move_into_place (&(Draft){draft->path, draft->name, name}, TRUE);
+
+      if (why == ERROR_SUCCESS)
+        return g_steal_pointer (&path);
+      if (why != ERROR_ALREADY_EXISTS && why != ERROR_FILE_EXISTS)
+        break;
+    }
+
+  return NULL;
+}
+
+static gboolean
+keep_last_copy (const Draft *draft, const SafeguardOutput *output, DWORD why, GError **error)
+{
+  g_autofree char *target = safeguard_path_follow_links (output->path);
+  g_autofree char *problem = g_win32_error_message ((int)why);
+  g_autofree char *kept = keep_draft (draft, target);
+
+  return safeguard_output_fail_unsaved (output, problem, kept, draft->path, error);
+}
+
 static gboolean
 replace (const Draft *draft, const SafeguardOutput *output, gboolean is_new, GError **error)
 {
@@ -113,11 +142,17 @@ replace (const Draft *draft, const SafeguardOutput *output, gboolean is_new, GEr
     return safeguard_output_fail_draft (output->path, draft->path, error);
 
   DWORD why = write_draft (draft, output->content, is_new);
+  gboolean is_complete = why == ERROR_SUCCESS;
 
-  if (why == ERROR_SUCCESS)
+  if (is_complete)
     why = move_into_place (draft, is_new);
   if (why == ERROR_SUCCESS)
     return TRUE;
+
+  gboolean may_have_gone = !is_new && GetFileAttributesW (draft->target) == INVALID_FILE_ATTRIBUTES;
+
+  if (is_complete && may_have_gone)
+    return keep_last_copy (draft, output, why, error);
   /* If a scanner still has the draft open, the next save removes it. */
   if (!DeleteFileW (draft->name))
     SetFileAttributesW (draft->name, FILE_ATTRIBUTE_HIDDEN);

@@ -9,7 +9,7 @@
 
 #include "safeguard-error-private.h"
 #include "safeguard-file-private.h"
-#include "safeguard-issue-private.h"
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-seal-private.h"
 #include "safeguard-shown-private.h"
 
@@ -53,8 +53,34 @@ safeguard_output_fail_draft (const char *path, const char *draft, GError **error
                                 error);
 }
 
-char *
-safeguard_path_beside (const char *target, const char *suffix)
+gboolean
+safeguard_output_fail_unsaved (const SafeguardOutput *output,
+                               const char *problem,
+                               const char *kept,
+                               const char *draft,
+                               GError **error)
+{
+  g_autofree char *name = g_filename_display_name (output->path);
+  g_autofree char *copy = g_filename_display_name (kept != NULL ? kept : draft);
+  g_autofree char *remedy = g_strconcat (
+      kept != NULL ? "" : "Copy the draft now, because the next save deletes it. ",
+      "Close any program that has the old file open. Only if the old file is then missing, rename "
+      "the new version to take its place. Otherwise compare the two.",
+      NULL);
+
+  if (output->may_have_deleted != NULL)
+    *output->may_have_deleted = TRUE;
+  safeguard_error_set_with_remedy (
+      error, SAFEGUARD_ERROR_FILE_UNWRITABLE, &(SafeguardPlace){.source = name}, remedy,
+      "the drive did not replace the old file (%s), and may have deleted it. The new version %s %s",
+      problem, kept != NULL ? "is kept as" : "should be in the hidden draft", copy);
+
+  return FALSE;
+}
+
+/* A name that would be too long is replaced with its digest. */
+static char *
+name_after (const char *target, const char *prefix, const char *suffix)
 {
   g_autofree char *folder = g_path_get_dirname (target), *name = g_path_get_basename (target);
 #ifdef G_OS_WIN32
@@ -62,12 +88,26 @@ safeguard_path_beside (const char *target, const char *suffix)
 #else
   gsize length = strlen (name);
 #endif
-  g_autofree char *stem = 1 + length + strlen (suffix) <= MAX_NAME_LENGTH
+  g_autofree char *stem = strlen (prefix) + length + strlen (suffix) <= MAX_NAME_LENGTH
                               ? g_strdup (name)
                               : g_compute_checksum_for_string (G_CHECKSUM_SHA256, name, -1);
-  g_autofree char *hidden = g_strconcat (".", stem, suffix, NULL);
+  g_autofree char *whole = g_strconcat (prefix, stem, suffix, NULL);
 
-  return g_build_filename (folder, hidden, NULL);
+  return g_build_filename (folder, whole, NULL);
+}
+
+char *
+safeguard_path_beside (const char *target, const char *suffix)
+{
+  return name_after (target, ".", suffix);
+}
+
+char *
+safeguard_path_for_unsaved (const char *target, guint number)
+{
+  g_autofree char *numbered = g_strdup_printf (".%u" SAFEGUARD_UNSAVED_SUFFIX, number);
+
+  return name_after (target, "", number > 1 ? numbered : SAFEGUARD_UNSAVED_SUFFIX);
 }
 
 char *
@@ -248,6 +288,8 @@ check (const SafeguardOutput *self, Target *target, GError **error)
     return safeguard_output_fail (self->path, "this is not an ordinary file",
                                   "Give the name of a file.", error);
   if (!check_folder (self, error))
+    return FALSE;
+  if (target->exists && self->is_held && !safeguard_output_rehearse (self, error))
     return FALSE;
 
   const char *reason = target->exists && !self->force ? find_reason_to_keep (self, target) : NULL;

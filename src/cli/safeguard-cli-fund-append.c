@@ -4,6 +4,7 @@
 #include "safeguard-cli-fund-private.h"
 
 #include "safeguard-cli-held-private.h"
+#include "safeguard-cli-save-private.h"
 #include "safeguard-fund-append-private.h"
 #include "safeguard-fund-text-private.h"
 #include "safeguard-request-private.h"
@@ -85,6 +86,7 @@ safeguard_cli_append_answer (SafeguardCommand *command,
   g_autofree char *name = g_filename_display_name (path);
   g_autoptr (SafeguardHeldFile) file = safeguard_held_file_new (path, FALSE, &error);
   g_autoptr (JsonNode) answer = NULL;
+  gboolean is_new = !g_file_test (path, G_FILE_TEST_EXISTS);
 
   if (file != NULL)
     {
@@ -103,6 +105,8 @@ safeguard_cli_append_answer (SafeguardCommand *command,
       g_clear_pointer (&answer, json_node_unref);
       answer = safeguard_json_read_error (error);
     }
+  else if (is_new && g_file_test (path, G_FILE_TEST_EXISTS))
+    safeguard_cli_warn_if_unchangeable (path);
 
   return safeguard_command_print (command, answer, print);
 }

@@ -59,5 +59,8 @@ gboolean safeguard_cli_save_text (const SafeguardCommand *command,
 /* Reports that the workbook for @path could not be made, and what to do. Returns FALSE. */
 gboolean safeguard_cli_explain_no_workbook (const char *path, const GError *cause, GError **error);
 
+/* Warns on standard error if the drive will not let the new file at @path be changed. */
+void safeguard_cli_warn_if_unchangeable (const char *path);
+
 /* Returns NULL unless @path is a regular file that can be read. This does not count as an input. */
 GBytes *safeguard_cli_peek_file (const char *path);

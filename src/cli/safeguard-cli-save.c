@@ -334,6 +334,20 @@ safeguard_cli_save_text (const SafeguardCommand *command,
   return safeguard_cli_save (command, path, content, audience, error);
 }
 
+void
+safeguard_cli_warn_if_unchangeable (const char *path)
+{
+  const SafeguardOutput change = {.path = path, .force = TRUE, .is_held = TRUE};
+  g_autofree char *name = g_filename_display_name (path);
+
+  if (!safeguard_output_check (&change, NULL))
+    safeguard_cli_print_line (
+        stderr,
+        "safeguard: warning: %s was created, but this computer cannot safely change it on this "
+        "drive. Move it to a local disk. For records that a team shares, use a database.",
+        name);
+}
+
 gboolean
 safeguard_cli_explain_no_workbook (const char *path, const GError *cause, GError **error)
 {
