@@ -103,6 +103,7 @@ place (const Reading *self, const SafeguardOrganisation *who)
   /* This is many agencies, and not one of the partnership's groups. */
   if (g_strcmp0 (who->agency, "relevant-agencies") == 0)
     return FALSE;
+  g_ptr_array_add (self->owners->exact, safeguard_organisation_ref (who));
   self->owners->has_post |= !is_agency && who->agency != NULL;
   self->owners->has_outsider |= who->agency == NULL;
 
@@ -325,6 +326,8 @@ work_out (Reading reading, const char *text)
   self->text = tidy_spaces (text);
   self->parts = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_organisation_unref);
   self->found = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_organisation_unref);
+  self->exact = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_organisation_unref);
+  self->is_hidden = (reading.flags & SAFEGUARD_OWNER_HIDDEN) != 0;
 
   g_auto (GStrv) parts = g_strsplit (self->text, ";", -1);
 
