@@ -374,10 +374,8 @@ static void
 summarise_without_rule (SafeguardMeetingRuling *self, SafeguardSummaryParts *out)
 {
   SafeguardMeeting *meeting = self->meeting;
-  g_autofree char *model = g_strdup_printf (
-      "The model arrangements are not used here. To see what they suggest, read the area's rules "
-      "for today: safeguard policy show %s",
-      safeguard_layers_get_area (meeting->governance->layers));
+  const char *model = "The model arrangements are not used here. To see what they suggest, read "
+                      "the area's rules for today.";
 
   out->brief = g_strdup ("The group's quorum is not known");
   if (!meeting->is_attendance_unknown)
