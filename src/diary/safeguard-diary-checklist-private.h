@@ -13,6 +13,10 @@ void safeguard_diary_list_entries (char *record,
                                    GHashTable *owner_cache,
                                    GPtrArray *open,
                                    GPtrArray *ended);
+/* Sets is_still_open on each of a result's @ended entries, by whether @open has its task. */
+void safeguard_diary_mark_open_tasks (const GPtrArray *open, GPtrArray *ended);
+/* The same for the entries that only an earlier revision has, which are those from @start on. */
+void safeguard_diary_mark_revised_tasks (const GPtrArray *open, GPtrArray *revised, guint start);
 /* Gives the entries of @result the titles and agencies that a calendar may show. */
 void safeguard_diary_word_events (SafeguardResult *result,
                                   SafeguardOwnerReader *reader,
