@@ -2,10 +2,10 @@
 /* Draws a caseload's measures as an SVG chart, compared with the previous year. */
 #include <string.h>
 
-#include "safeguard-case-concerns-private.h"
-#include "safeguard-caseload-scopes-private.h"
+#include "safeguard-caseload-tables-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-moment-private.h"
+#include "safeguard-not-used-private.h"
 #include "safeguard-svg-private.h"
 
 /* The most groups that can be compared at a glance. */
@@ -201,6 +201,42 @@ add_measures (SafeguardSvg *svg, GListModel *measures, GHashTable *earlier, gboo
   g_hash_table_unref (self.groups_of);
 }
 
+/* --- warnings */
+
+/* The notes that the text shows with the measures, in order. */
+static const struct
+{
+  const char *topic;
+  gboolean is_alarm;
+} warnings[] = {
+    {"danger", TRUE},      {"urgent", TRUE},  {"unreadable", TRUE},   {"missing-overlay", TRUE},
+    {"not-listed", FALSE}, {"period", FALSE}, {"unknown", FALSE},     {"measure-status", FALSE},
+    {"left-out", FALSE},   {"health", FALSE}, {"data-errors", FALSE},
+};
+
+static void
+add_warnings (SafeguardSvg *svg, SafeguardCaseload *self)
+{
+  enum
+  {
+    COLUMN_TOPIC,
+    COLUMN_TEXT
+  };
+  const SafeguardCaseTableOptions options = {.measure = SAFEGUARD_MEASURE_N};
+  g_autoptr (SafeguardListing) notes = safeguard_caseload_make_notes_table (self, &options);
+  /* The topic "not-used" also names copies of records, and a file's name may identify a child. */
+  g_autofree char *unused_columns = safeguard_not_used_describe (self->rows->not_used);
+
+  for (guint i = 0; i < G_N_ELEMENTS (warnings); i++)
+    for (guint row = 0; row < safeguard_listing_get_n_rows (notes); row++)
+      if (g_str_equal (safeguard_listing_read_cell (notes, row, COLUMN_TOPIC).text,
+                       warnings[i].topic))
+        safeguard_svg_add_text (
+            svg, warnings[i].is_alarm ? SAFEGUARD_TEXT_STYLE_ALARM : SAFEGUARD_TEXT_STYLE_PLAIN,
+            safeguard_listing_read_cell (notes, row, COLUMN_TEXT).text);
+  safeguard_svg_add_text (svg, SAFEGUARD_TEXT_STYLE_PLAIN, unused_columns);
+}
+
 /**
  * safeguard_caseload_to_svg:
  * @self: a caseload
@@ -236,22 +272,11 @@ safeguard_caseload_to_svg (SafeguardCaseload *self, SafeguardCaseload *before)
   guint n = safeguard_caseload_get_n_children (self);
   g_autofree char *says = g_strdup_printf ("%u %s in the files", n, n == 1 ? "child" : "children");
   SafeguardSvg *svg = safeguard_svg_new (answer, says);
-  g_autoptr (GPtrArray) unknown = safeguard_caseload_list_unknown (self);
-  g_autoptr (GPtrArray) scopes = safeguard_caseload_describe_scopes (self);
-  g_autofree char *omissions = safeguard_case_rows_describe_omissions (self->rows);
 
+  safeguard_svg_add_text (svg, SAFEGUARD_TEXT_STYLE_ALARM,
+                          "Do not publish this chart. Small numbers are not suppressed.");
   safeguard_svg_add_text (svg, SAFEGUARD_TEXT_STYLE_PLAIN, says);
-  if (omissions != NULL)
-    safeguard_svg_add_text (svg, SAFEGUARD_TEXT_STYLE_PLAIN, omissions);
-  for (guint i = 0; i < unknown->len; i++)
-    {
-      g_autofree char *text
-          = g_strconcat ("The files do not include ", g_ptr_array_index (unknown, i), ".", NULL);
-
-      safeguard_svg_add_text (svg, SAFEGUARD_TEXT_STYLE_PLAIN, text);
-    }
-  for (guint i = 0; i < scopes->len; i++)
-    safeguard_svg_add_text (svg, SAFEGUARD_TEXT_STYLE_PLAIN, scopes->pdata[i]);
+  add_warnings (svg, self);
   if (before != NULL && !has_comparable (measures, earlier))
     safeguard_svg_add_text (svg, SAFEGUARD_TEXT_STYLE_PLAIN,
                             "The files do not include the previous year.");
