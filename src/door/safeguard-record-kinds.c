@@ -4,6 +4,7 @@
  * gives it a request type. */
 #include "safeguard-record-kinds-private.h"
 
+#include "safeguard-answer-picture-private.h"
 #include "safeguard-answer-summary-private.h"
 #include "safeguard-past-private.h"
 
@@ -574,7 +575,7 @@ safeguard_door_judge (SafeguardRequest *request,
   else
     safeguard_ruling_write (ruling, builder, request->explain);
   if (request->draws)
-    request->picture = safeguard_ruling_to_svg (safeguard_ruling_peek_shown (ruling));
+    request->picture = safeguard_answer_draw_part (ruling, safeguard_ruling_peek_shown (ruling));
 
   return safeguard_request_check_unread (request, &own, error);
 }

@@ -181,10 +181,7 @@ safeguard_stored_input_answer (const SafeguardStoredInput *self,
   else
     safeguard_ruling_write (ruling, json, request->explain);
   if (request->draws)
-    request->picture = safeguard_ruling_to_svg (
-        SAFEGUARD_IS_REVIEW_RULING (result->shown) || SAFEGUARD_IS_JOURNEY_RULING (result->shown)
-            ? result->shown
-            : ruling);
+    request->picture = safeguard_ruling_to_svg (ruling);
 
   return TRUE;
 }

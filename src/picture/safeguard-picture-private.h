@@ -7,6 +7,12 @@
 /* Adds the clocks, a list of SafeguardClock, under a heading. */
 void
 safeguard_timeline_add_clocks (SafeguardTimeline *self, GListModel *clocks, const char *strand);
+/* Adds the dated steps of the checklist, and then the open steps that have no date. */
+void safeguard_timeline_add_checklist (SafeguardTimeline *self, SafeguardResult *result);
+/* Adds the stages so far. */
+void safeguard_timeline_add_visits (SafeguardTimeline *timeline, SafeguardProceedingRuling *self);
+/* Joins the phrases that are not NULL with semicolons. (transfer full) (nullable) */
+char *safeguard_picture_join (const char *first, const char *second, const char *third);
 /* Copies @text with a capital first letter. (transfer full) */
 char *safeguard_picture_say (const char *text);
 /* Starts a result's picture with its answer, its notices and @says, which may be NULL. */
@@ -19,14 +25,12 @@ char *safeguard_picture_end (SafeguardSvg *svg, SafeguardRuling *ruling);
 char *safeguard_picture_say_clock (SafeguardClock *clock);
 /* The next time limit that is open, with how many are @overdue; NULL if none is. (transfer full) */
 char *safeguard_picture_say_next (SafeguardRuling *ruling, gboolean *overdue);
-/* The task at the current stage. (nullable) (transfer full) */
-char *safeguard_picture_say_task (SafeguardRuling *ruling);
+/* "5 working days from Mon 7 Oct 2019", or NULL if nothing is counted. (transfer full) */
+char *safeguard_picture_say_limit (SafeguardClock *clock);
 
 /* --- the pictures; each adds its rows */
 
 void safeguard_picture_add_clocks (SafeguardSvg *svg, SafeguardRuling *ruling);
-/* Adds the timescales and, with @way, the stages so far. */
-void safeguard_picture_add_stages (SafeguardSvg *svg, SafeguardRuling *ruling, gboolean way);
 void safeguard_picture_add_ladder (SafeguardSvg *svg, SafeguardRuling *ruling);
 char *safeguard_picture_of_attendance (SafeguardRuling *ruling);
 char *safeguard_picture_of_fund (SafeguardRuling *ruling);

@@ -2,7 +2,9 @@
 /* Chooses the picture for a result, and draws its heading and footer. */
 #include "safeguard-picture-private.h"
 
+#include "safeguard-answer-picture-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-result-private.h"
 
 /* --- what all pictures of rulings have */
 
@@ -29,27 +31,50 @@ safeguard_picture_begin (SafeguardRuling *ruling, const char *answer, const char
   return svg;
 }
 
-/* Starts with the summary's answer and the next timescale. @id, and the current stage's @task, may
- * be NULL. */
-static SafeguardSvg *
-begin_with_clocks (SafeguardRuling *ruling, const char *id, const char *task)
+/* "Next step: Hold the review. (the council; by Tue 26 Jan 2027)", or NULL if there is none. */
+static char *
+say_next_step (SafeguardSummary *summary)
 {
-  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (ruling);
+  SafeguardSummaryStep *step = safeguard_list_peek (safeguard_summary_get_steps (summary), 0);
+
+  if (step == NULL)
+    return NULL;
+
+  const char *act = safeguard_summary_step_get_act (step);
+  g_autofree char *details = safeguard_picture_join (safeguard_summary_step_get_who (step),
+                                                     safeguard_summary_step_get_by (step), NULL);
+
+  return details != NULL ? g_strdup_printf ("Next step: %s (%s)", act, details)
+                         : g_strconcat ("Next step: ", act, NULL);
+}
+
+/* What the picture of a case says above its rows, besides the summary. Each string may be NULL. */
+typedef struct
+{
+  const char *id;
+  const char *dates; /* a line about the due dates */
+  gboolean is_overdue;
+  gboolean has_next_step;
+} Heading;
+
+static SafeguardSvg *
+begin_case (SafeguardRuling *answer, const Heading *heading)
+{
+  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (answer);
   const char *const *notices = safeguard_summary_get_notices (summary);
   const char *headline = safeguard_summary_get_headline (summary);
-  g_autofree char *answer
-      = id != NULL ? g_strconcat (id, ": ", headline, NULL) : g_strdup (headline);
-  gboolean overdue;
-  g_autofree char *next = safeguard_picture_say_next (ruling, &overdue);
-  g_autofree char *says = g_strconcat (next != NULL ? next : "",
-                                       next != NULL && task != NULL ? ". " : "", task, NULL);
-  SafeguardSvg *svg = safeguard_svg_new (answer, *says != '\0' ? says : NULL);
+  g_autofree char *title
+      = heading->id != NULL ? g_strconcat (heading->id, ": ", headline, NULL) : g_strdup (headline);
+  g_autofree char *step = heading->has_next_step ? say_next_step (summary) : NULL;
+  g_autofree char *says = safeguard_picture_join (heading->dates, step, NULL);
+  SafeguardSvg *svg = safeguard_svg_new (title, says);
 
   for (guint i = 0; notices[i] != NULL; i++)
     safeguard_svg_add_text (svg, SAFEGUARD_TEXT_STYLE_ALARM, notices[i]);
-  safeguard_svg_add_text (svg, overdue ? SAFEGUARD_TEXT_STYLE_ALARM : SAFEGUARD_TEXT_STYLE_PLAIN,
-                          next);
-  safeguard_svg_add_text (svg, SAFEGUARD_TEXT_STYLE_PLAIN, task);
+  safeguard_svg_add_text (
+      svg, heading->is_overdue ? SAFEGUARD_TEXT_STYLE_ALARM : SAFEGUARD_TEXT_STYLE_PLAIN,
+      heading->dates);
+  safeguard_svg_add_text (svg, SAFEGUARD_TEXT_STYLE_PLAIN, step);
 
   return svg;
 }
@@ -72,30 +97,35 @@ safeguard_picture_end (SafeguardSvg *svg, SafeguardRuling *ruling)
 
 /* --- choosing the picture for a result */
 
+/* @process is the review, dispute or other process whose stages are drawn too, or NULL. */
 static char *
-draw_clocks (SafeguardRuling *ruling)
+draw_case (SafeguardRuling *answer,
+           SafeguardProceedingRuling *process,
+           Heading heading,
+           SafeguardTimeline *timeline)
 {
-  SafeguardSvg *svg = begin_with_clocks (ruling, NULL, NULL);
+  if (process != NULL)
+    heading.id = safeguard_proceeding_ruling_get_id (process);
 
-  safeguard_picture_add_clocks (svg, ruling);
+  SafeguardSvg *svg = begin_case (answer, &heading);
 
-  return safeguard_picture_end (svg, ruling);
+  if (SAFEGUARD_IS_DISPUTE_RULING (process))
+    safeguard_picture_add_ladder (svg, SAFEGUARD_RULING (process));
+  else if (process != NULL)
+    safeguard_timeline_add_visits (timeline, process);
+  safeguard_timeline_draw (timeline, svg);
+
+  return safeguard_picture_end (svg, answer);
 }
 
-/* Draws the task at the current stage, and its due date. */
-static char *
-draw_matter (SafeguardRuling *ruling)
+static gboolean
+has_due_date (const SafeguardTimeline *timeline)
 {
-  gboolean is_dispute = SAFEGUARD_IS_DISPUTE_RULING (ruling);
-  const char *id = safeguard_proceeding_ruling_get_id (SAFEGUARD_PROCEEDING_RULING (ruling));
-  g_autofree char *task = safeguard_picture_say_task (ruling);
-  SafeguardSvg *svg = begin_with_clocks (ruling, id, task);
+  for (guint i = 0; i < timeline->spans->len; i++)
+    if (g_array_index (timeline->spans, SafeguardSpan, i).due != 0)
+      return TRUE;
 
-  if (is_dispute)
-    safeguard_picture_add_ladder (svg, ruling);
-  safeguard_picture_add_stages (svg, ruling, !is_dispute);
-
-  return safeguard_picture_end (svg, ruling);
+  return FALSE;
 }
 
 static gboolean
@@ -106,19 +136,106 @@ has_clocks (SafeguardRuling *ruling)
   return g_list_model_get_n_items (clocks) > 0;
 }
 
+/* For a result with no checklist. */
+static char *
+draw_clocks (SafeguardRuling *answer, SafeguardRuling *part)
+{
+  SafeguardProceedingRuling *process
+      = SAFEGUARD_IS_PROCEEDING_RULING (part) ? SAFEGUARD_PROCEEDING_RULING (part) : NULL;
+  /* Danger to a child has no time limit, and is never left out. */
+  gboolean is_case = process != NULL || SAFEGUARD_IS_INCIDENT_RULING (part)
+                     || SAFEGUARD_IS_JOURNEY_RULING (part);
+
+  if (!is_case && !has_clocks (part))
+    return NULL;
+
+  g_autoptr (GListModel) clocks = safeguard_ruling_get_clocks (part);
+  gboolean is_overdue;
+  g_autofree char *next = safeguard_picture_say_next (part, &is_overdue);
+  Heading heading = {.dates = next, .is_overdue = is_overdue, .has_next_step = process != NULL};
+  g_auto (SafeguardTimeline) timeline;
+
+  safeguard_timeline_init (&timeline, &part->at);
+  safeguard_timeline_add_clocks (&timeline, clocks, "Timescales");
+  /* Timescales with no dates add nothing to an escalation process. */
+  if (SAFEGUARD_IS_DISPUTE_RULING (part) && !has_due_date (&timeline))
+    {
+      safeguard_timeline_clear (&timeline);
+      safeguard_timeline_init (&timeline, &part->at);
+    }
+
+  return draw_case (answer, process, heading, &timeline);
+}
+
+/* Returns NULL if no step is overdue. */
+static char *
+say_overdue_steps (SafeguardResult *result)
+{
+  const GPtrArray *items = safeguard_list_peek_all (safeguard_result_get_checklist (result));
+  guint n = 0;
+
+  for (guint i = 0; i < items->len; i++)
+    n += safeguard_checklist_item_get_state (items->pdata[i]) == SAFEGUARD_ITEM_STATE_OVERDUE;
+
+  return n > 0 ? g_strdup_printf ("%u %s overdue", n, n == 1 ? "step is" : "steps are") : NULL;
+}
+
+/* A dispute always has its stages drawn, and a review if the request was about it. */
+static SafeguardProceedingRuling *
+find_process (SafeguardResult *result)
+{
+  SafeguardRuling *lead = SAFEGUARD_RULING (result)->lead;
+
+  if (SAFEGUARD_IS_DISPUTE_RULING (lead))
+    return SAFEGUARD_PROCEEDING_RULING (lead);
+
+  return SAFEGUARD_IS_REVIEW_RULING (result->shown) ? SAFEGUARD_PROCEEDING_RULING (result->shown)
+                                                    : NULL;
+}
+
+static char *
+draw_checklist (SafeguardResult *result)
+{
+  SafeguardRuling *ruling = SAFEGUARD_RULING (result);
+  g_autofree char *overdue = say_overdue_steps (result);
+  Heading heading = {.dates = overdue, .is_overdue = TRUE, .has_next_step = TRUE};
+  g_auto (SafeguardTimeline) timeline;
+
+  safeguard_timeline_init (&timeline, &ruling->at);
+  safeguard_timeline_add_checklist (&timeline, result);
+  if (!result->kind->is_about_child && timeline.spans->len == 0 && !has_clocks (ruling))
+    return NULL;
+
+  return draw_case (ruling, find_process (result), heading, &timeline);
+}
+
+char *
+safeguard_answer_draw_part (SafeguardRuling *answer, SafeguardRuling *part)
+{
+  if (SAFEGUARD_IS_FUND_RULING (part->lead))
+    return safeguard_picture_of_fund (part->lead);
+  if (SAFEGUARD_IS_FUND_RULING (part))
+    return safeguard_picture_of_fund (part);
+  if (SAFEGUARD_IS_ATTENDANCE_RULING (part))
+    return safeguard_picture_of_attendance (part);
+
+  return SAFEGUARD_IS_RESULT (part) ? draw_checklist (SAFEGUARD_RESULT (part))
+                                    : draw_clocks (answer, part);
+}
+
 /**
  * safeguard_ruling_to_svg:
  * @self: a ruling
  *
  * Draws the result as an SVG image, with the answer in words at the top.
  *
- * A dispute is drawn as its escalation process, with the current stage marked. An incident review
- * is drawn as a timeline of its stages and timescales. Attendance and fund results are drawn as bar
- * charts. For any other result, the image shows its timescales.
+ * A [class@Result] is drawn as a timeline of its checklist, under the first step of its summary.
+ * A result with no checklist shows its timescales instead. A dispute also shows its escalation
+ * process, with the current stage marked. Attendance and fund results are drawn as bar charts.
  *
  * The image can be embedded in a page, report or notebook. It has no scripts or external
  * references, does not rely on colour, and can be read row by row with a screen reader. It includes
- * any identifiers in the result, such as the id of a dispute.
+ * any identifiers in the result, such as the id of a dispute, and the words of agreed actions.
  *
  * Returns: (transfer full) (nullable): the SVG, or %NULL if the result has nothing to draw
  *
@@ -129,24 +246,5 @@ safeguard_ruling_to_svg (SafeguardRuling *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_RULING (self) && self->layers != NULL, NULL);
 
-  /* The result of a record is drawn as its first part. An incident has the clocks of them all. */
-  if (self->lead != NULL)
-    {
-      if (SAFEGUARD_IS_DISPUTE_RULING (self->lead) || SAFEGUARD_IS_FUND_RULING (self->lead))
-        return safeguard_ruling_to_svg (self->lead);
-      if (SAFEGUARD_IS_INCIDENT_RULING (self->lead) || SAFEGUARD_IS_REVIEW_RULING (self->lead))
-        return draw_clocks (self);
-    }
-  if (SAFEGUARD_IS_ATTENDANCE_RULING (self))
-    return safeguard_picture_of_attendance (self);
-  if (SAFEGUARD_IS_FUND_RULING (self))
-    return safeguard_picture_of_fund (self);
-  if (SAFEGUARD_IS_PROCEEDING_RULING (self))
-    return draw_matter (self);
-  /* Danger to a child has no time limit, and is never left out. */
-  if (SAFEGUARD_IS_INCIDENT_RULING (self) || SAFEGUARD_IS_JOURNEY_RULING (self)
-      || has_clocks (self))
-    return draw_clocks (self);
-
-  return NULL;
+  return safeguard_answer_draw_part (self, self);
 }

@@ -32,8 +32,8 @@ name_holder (SafeguardProceedingRuling *self, guint stage, SafeguardDayNumber da
   return name;
 }
 
-static void
-add_visits (SafeguardTimeline *timeline, SafeguardProceedingRuling *self)
+void
+safeguard_timeline_add_visits (SafeguardTimeline *timeline, SafeguardProceedingRuling *self)
 {
   const SafeguardProgress *progress = self->progress;
 
@@ -53,44 +53,6 @@ add_visits (SafeguardTimeline *timeline, SafeguardProceedingRuling *self)
 
       safeguard_timeline_add (timeline, &span);
     }
-}
-
-static gboolean
-has_due (const SafeguardTimeline *timeline)
-{
-  for (guint i = 0; i < timeline->spans->len; i++)
-    if (g_array_index (timeline->spans, SafeguardSpan, i).due != 0)
-      return TRUE;
-
-  return FALSE;
-}
-
-void
-safeguard_picture_add_stages (SafeguardSvg *svg, SafeguardRuling *ruling, gboolean way)
-{
-  g_autoptr (GListModel) clocks = safeguard_ruling_get_clocks (ruling);
-  g_auto (SafeguardTimeline) timeline;
-
-  safeguard_timeline_init (&timeline, &ruling->at);
-  safeguard_timeline_add_clocks (&timeline, clocks, "Timescales");
-  if (way)
-    add_visits (&timeline, SAFEGUARD_PROCEEDING_RULING (ruling));
-  if (way || has_due (&timeline))
-    safeguard_timeline_draw (&timeline, svg);
-}
-
-char *
-safeguard_picture_say_task (SafeguardRuling *ruling)
-{
-  const SafeguardProceedingRuling *self = SAFEGUARD_PROCEEDING_RULING (ruling);
-  const SafeguardProgress *progress = self->progress;
-  const char *task = progress->task;
-
-  if (task == NULL && progress->stage != SAFEGUARD_NO_STAGE)
-    task = safeguard_node_say (
-        safeguard_procedure_get_stage (self->procedure, (guint)progress->stage)->node, "do");
-
-  return task != NULL && progress->outcome == NULL ? g_strdup_printf ("Do now: %s", task) : NULL;
 }
 
 /* --- an escalation process */
@@ -143,7 +105,8 @@ safeguard_picture_add_ladder (SafeguardSvg *svg, SafeguardRuling *ruling)
   safeguard_svg_begin_rows (svg, "Escalation process");
   for (guint i = 0; i < n; i++)
     {
-      gboolean next = may_come_next (self, i), here = self->progress->stage == (int)i;
+      gboolean next = may_come_next (self, i);
+      gboolean here = self->progress->stage == (int)i && self->progress->outcome == NULL;
       g_autofree char *name = g_strdup_printf (
           "%u. %s", i + 1, safeguard_procedure_get_stage (self->procedure, i)->name);
       g_autofree char *holder = name_holder (self, i, last[i] != NULL ? last[i]->entered.day : day);

@@ -31,7 +31,12 @@ safeguard_timeline_clear (SafeguardTimeline *self)
 void
 safeguard_timeline_add (SafeguardTimeline *self, const SafeguardSpan *span)
 {
-  g_array_append_vals (self->spans, span, 1);
+  SafeguardSpan copy = *span;
+
+  /* A timescale that counts back starts after its due date, so it has no period to draw. */
+  if (copy.due != 0 && copy.from > copy.due)
+    copy.from = 0;
+  g_array_append_val (self->spans, copy);
 }
 
 /* --- what is drawn */
@@ -80,10 +85,10 @@ draw_span (const SafeguardTimeline *self,
   int until = safeguard_svg_scale (end, first, last);
 
   if (span->due != 0 && span->from != 0 && span->from != span->due)
-    safeguard_svg_draw (svg, SAFEGUARD_MARK_OPEN, MIN (from, due), MAX (from, due), 0);
+    safeguard_svg_draw (svg, SAFEGUARD_MARK_OPEN, from, due, 0);
   if (span->from != 0 && end > span->from)
     safeguard_svg_draw (svg, SAFEGUARD_MARK_FULL, from,
-                        span->due != 0 && span->due >= span->from ? MIN (until, due) : until, 0);
+                        span->late && span->due != 0 ? MIN (until, due) : until, 0);
   if (span->late && end != 0)
     safeguard_svg_draw (svg, SAFEGUARD_MARK_LATE, due, MAX (until, due + 3), 0);
   if (span->due != 0)

@@ -87,6 +87,55 @@ class WrittenTest(unittest.TestCase):
                           'since Thu 12 Mar 2020; the three safeguarding partners together'])
         self.assertTrue(any('may come next' in step for step in steps))
 
+    def stored(self, kind, *events):
+        entries = [dict(*fields, id=f'e{number}', type=event, at=at, recorded=f'{at}T12:00:00Z')
+                   for number, (event, at, *fields) in enumerate(events, 1)]
+        return self.record(**{'safeguard-record': 1, 'area': 'rutland', 'kind': kind, 'id': 'r', 'events': entries})
+
+    def test_a_stage_that_outlasts_its_suggested_date_is_neither_on_time_nor_late(self):
+        """The model suggests two working days from Monday 2 November."""
+        raised = ('raised', '2026-11-02', {'by': 'school', 'parties': ['school', 'local-authority']})
+        for escalated, says in (('2026-11-20', 'done on Fri 20 Nov 2026'),
+                                ('2026-11-04', 'done on Wed 4 Nov 2026, on time')):
+            picture = self.draw('dispute', self.stored('dispute', raised, ('escalated', escalated)),
+                                '--at', '2026-11-23')
+            first = next(row for row in rows(picture) if row.startswith('Resolve or escalate'))
+            self.assertIn(f': {says}; the suggested date was Wed 4 Nov 2026;', first)
+
+    def test_a_result_with_no_checklist_does_not_call_a_missed_suggestion_on_time(self):
+        events = [{'type': 'raised', 'at': '2026-11-02', 'by': 'school'}, {'type': 'escalated', 'at': '2026-11-20'}]
+        simple = self.record(id='d', kind='between-practitioners', parties=['school', 'local-authority'], events=events)
+        drawn = ' '.join(rows(self.draw('dispute', '-p', 'rutland', '--at', '2026-11-23', simple)))
+        self.assertIn('ended on Fri 20 Nov 2026; the suggested date was Wed 4 Nov 2026', drawn)
+        self.assertNotIn('on time', drawn)
+
+    def test_the_next_step_is_the_first_in_the_summary(self):
+        for asked in (('dispute', FILES / 'records' / 'd-1.json', '--at', '2027-05-20'),
+                      ('dispute', '-p', 'stockport', '--at', '2020-03-20', FILES / 'dispute.json'),
+                      ('review', '-p', 'stockport', '--at', '2019-11-20', FILES / 'review.json')):
+            summary = json.loads(self.ask(*asked, '--json'))['summary']
+            picture = self.draw(*asked)
+            self.assertTrue(picture.findtext(f'{SVG}title').endswith(summary['headline']))
+            self.assertIn(f'Next step: {summary["steps"][0]["do"]}', picture.findtext(f'{SVG}desc'))
+
+    def local_review(self):
+        return self.stored('incident', ('authority-aware', '2026-09-01'), ('notification-sent', '2026-09-03'),
+                           ('rapid-review-sent', '2026-09-18'), ('local-review-decided', '2026-09-19'))
+
+    def test_no_time_is_allowed_after_a_due_date_that_counts_back(self):
+        picture = self.draw('review', self.local_review(), '--at', '2026-12-20')
+        bars = {row.findtext(f'{SVG}g/{SVG}title').partition(':')[0]: len(list(row.iter(f'{SVG}rect')))
+                for row in picture.iter(f'{SVG}g') if row.get('role') == 'listitem'}
+        self.assertEqual(bars['The report is shared with the family'] + 1, bars['The local review is published'])
+
+    def test_a_calendar_says_that_the_date_of_an_open_task_was_replaced(self):
+        """Publication is due six months after the decision, and the report seven working days before that."""
+        calendar = self.ask('diary', self.local_review(), '--at', '2026-12-20', '--ics').replace('\r\n ', '')
+        titles = re.findall(r'DTSTART;VALUE=DATE:(\d+)\r\n.*?SUMMARY:([^:\r]+)', calendar, flags=re.S)
+        self.assertEqual([title for day, title in titles if day == '20270310'],
+                         ['Full report to the Panel and the Secretary of State (record r)', 'Replaced'])
+        self.assertIn('No longer due', [title for day, title in titles if day < '20260918'])
+
     def test_attendance(self):
         picture = self.draw('attendance', '-p', 'stockport', '--on', '2012-04-02', FILES / 'meetings.json')
         self.assertIn('27 of 31 members can no longer reach the minimum', picture.findtext(f'{SVG}title'))
@@ -119,6 +168,25 @@ class WrittenTest(unittest.TestCase):
         drawn = ' '.join(rows(self.draw(*asked)))
         entries = json.loads(self.ask(*asked, '--json'))['entries']
         self.assertIn(entries[0]['name'], drawn)
+
+    def test_a_recurring_duty_with_no_date_counts_once(self):
+        asked = ('duties', '-p', 'stockport', '--from', '2017-04-01', '--to', '2018-03-31', '--at', '2018-03-31',
+                 FILES / 'done.json')
+        picture = self.draw(*asked)
+        counts = json.loads(self.ask(*asked, '--json'))['counts']
+        self.assertEqual([int(count) for count in re.findall(r'\d+', picture.findtext(f'{SVG}title'))],
+                         [counts['overdue'], counts['due'], counts['no-date']])
+        self.assertEqual(len(rows(picture)), sum(counts.values()))
+        self.assertEqual(sum(row.startswith('Meeting of the Board:') for row in rows(picture)), 1)
+
+    def test_measures_keep_their_warnings(self):
+        picture = self.draw('caseload', FILES / 'census.xml', '--measures')
+        words = ' '.join(text.text for text in picture.iter(f'{SVG}text'))
+        printed = self.ask('caseload', FILES / 'census.xml', '--measures').splitlines()
+        warnings = [line for line in printed if 'leaves out' in line or line.startswith('Missing')]
+        self.assertEqual(len(warnings), 3)
+        for warning in (*warnings, 'Do not publish'):
+            self.assertIn(warning, words)
 
     def test_measures(self):
         picture = self.draw('caseload', FILES / 'census.xml', '--measures')

@@ -104,7 +104,7 @@ def main() -> int:
         for history in pick_evenly(list(histories), options.summaries, random.Random(options.seed[0])):
             print(f'{history}\n\n{history.text}')
         return 0
-    for subject in ('checklist', 'forms', 'histories', 'meetings', 'views'):
+    for subject in ('checklist', 'forms', 'histories', 'meetings', 'pictures', 'views'):
         importlib.import_module(f'about_{subject}')
     rules = [rule for rule in INVARIANTS if re.search(options.only, rule.name)]
     for history in histories:
