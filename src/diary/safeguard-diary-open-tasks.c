@@ -31,10 +31,23 @@ is_same_task (gconstpointer a, gconstpointer b)
   return g_str_equal (one->rule->id, other->rule->id) && g_strcmp0 (one->name, other->name) == 0;
 }
 
+/* The name that a calendar event for the task has, or would have if the task had a date. */
+static const char *
+get_task_name (SafeguardDiaryEntry *entry)
+{
+  const SafeguardDiaryEntry *dated = safeguard_diary_entry_get_event (entry);
+
+  if (dated != NULL)
+    return safeguard_clock_get_name (dated->clock);
+  if (entry->calendar != NULL && entry->calendar->item_name != NULL)
+    return entry->calendar->item_name;
+
+  return safeguard_clock_get_name (entry->clock);
+}
+
 static void
 add_task (const OpenTasks *self, SafeguardDiaryEntry *entry)
 {
-  const SafeguardDiaryEntry *dated = safeguard_diary_entry_get_event (entry);
   const char *item = safeguard_clock_get_checklist_id (entry->clock);
   const char *event = entry->clock->rule->met_by[0];
 
@@ -43,8 +56,7 @@ add_task (const OpenTasks *self, SafeguardDiaryEntry *entry)
   if (event != NULL && entry->clock->name == NULL)
     g_hash_table_add (self->events, (gpointer)event);
   g_hash_table_add (self->timescales, entry->clock);
-  g_hash_table_add (self->names,
-                    (gpointer)safeguard_clock_get_name ((dated != NULL ? dated : entry)->clock));
+  g_hash_table_add (self->names, (gpointer)get_task_name (entry));
 }
 
 static guint
