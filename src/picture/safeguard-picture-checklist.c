@@ -172,11 +172,24 @@ say_dated (const SafeguardItemParts *item, SafeguardDayNumber today)
     }
 }
 
+/* How the due date was counted. Returns NULL if people agreed it, or it has no timescale. */
+static char *
+say_reason (SafeguardClock *clock)
+{
+  if (clock == NULL)
+    return NULL;
+
+  gboolean is_from_pack
+      = safeguard_timescales_find (clock->circumstances->set, clock->rule->id, NULL) != NULL;
+
+  return is_from_pack ? safeguard_picture_say_limit (clock) : NULL;
+}
+
 static void
 add_dated (SafeguardTimeline *timeline, const SafeguardItemParts *item)
 {
   SafeguardClock *clock = find_clock (item);
-  g_autofree char *limit = clock != NULL ? safeguard_picture_say_limit (clock) : NULL;
+  g_autofree char *limit = say_reason (clock);
   gboolean is_done = item->state == SAFEGUARD_ITEM_STATE_DONE;
   SafeguardSpan span = {
       .strand = "Steps with a date",
