@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Finds the cancelled calendar events whose task is still open, so that they do not say otherwise.
- */
+/* Finds the cancelled calendar events whose task is still open. */
 #include "safeguard-diary-checklist-private.h"
 
 #include "safeguard-timescales-private.h"
