@@ -5,6 +5,7 @@
 #include "safeguard-actions-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-meeting-motions-private.h"
+#include "safeguard-name-key-private.h"
 #include "safeguard-sitting-private.h"
 #include "safeguard-summary-caveats-private.h"
 #include "safeguard-vote-steps-private.h"
@@ -190,6 +191,51 @@ explain_other_notification (const GPtrArray *votes,
       }
 }
 
+/* Whether the vote has words, and the same item would join it to another vote in those words. */
+static gboolean
+can_be_joined (const SafeguardVote *vote, SafeguardEvent *event)
+{
+  gboolean has_words = vote->unlisted != NULL || vote->rule != vote->governance->other_votes;
+
+  return has_words && !safeguard_vote_may_be_about_child (vote, event);
+}
+
+/* Votes in the same words can be different motions, so only the clerk can join them. */
+static void
+query_same_words (SafeguardResult *result, SafeguardSummaryParts *answer)
+{
+  g_autoptr (GArray) decisions = safeguard_meeting_list_decisions (result);
+  g_autoptr (GHashTable) latest = safeguard_name_table_new (SAFEGUARD_NAME_OF_PERSON, NULL, NULL);
+
+  for (guint i = 0; i < decisions->len; i++)
+    {
+      const SafeguardMeetingDecision *one = &g_array_index (decisions, SafeguardMeetingDecision, i);
+
+      if (one->vote == NULL || is_replaced (SAFEGUARD_RULING (one->vote))
+          || !can_be_joined (one->vote->vote, one->event))
+        continue;
+
+      const char *words = safeguard_event_peek_particular (one->event, "decision");
+      SafeguardEvent *earlier = words != NULL ? g_hash_table_lookup (latest, words) : NULL;
+
+      if (words != NULL)
+        g_hash_table_insert (latest, (gpointer)words, one->event);
+      if (earlier == NULL)
+        continue;
+      if (safeguard_event_peek_particular (earlier, "item") == NULL
+          || safeguard_event_peek_particular (one->event, "item") == NULL)
+        {
+          g_ptr_array_add (
+              answer->notices,
+              g_strdup_printf ("The votes %s and %s have the same words, but count as separate "
+                               "motions. If they are one motion, give both the same 'item'.",
+                               safeguard_event_get_id (earlier),
+                               safeguard_event_get_id (one->event)));
+          return;
+        }
+    }
+}
+
 /* The clerk's words for each vote, or NULL. (transfer container) */
 static GPtrArray *
 list_subjects (SafeguardResult *result)
@@ -252,6 +298,7 @@ safeguard_meeting_fill_answer (SafeguardPlan *plan)
       g_ptr_array_add (rules, g_strdup (part.rule));
     }
   merge_not_attending (votes, &plan->answer);
+  query_same_words (plan->result, &plan->answer);
   explain_other_notification (votes, lead, &plan->answer);
 
   return lead;
