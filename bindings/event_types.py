@@ -104,6 +104,8 @@ def read_groups(spellings: Spellings) -> List[Group]:
             for field, schema in record.describe(event)['properties'].items():
                 if field not in ('at', *ON_ANY_EVENT.split()):
                     fields.setdefault(field, set()).add(read_type(event, field, schema, spellings))
+            if 'pence' in fields:
+                fields['pounds'] = {'any'}
     groups: Dict[str, Group] = {}
     for event, fields in sorted(events.items()):
         by_type: Dict[str, List[str]] = {}

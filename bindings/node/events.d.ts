@@ -154,21 +154,21 @@ interface Events extends
   Record<'briefing-written', Record<'background' | 'by' | 'findings' | 'good-practice' | 'learning' | 'questions' |
     'reason' | 'resources' | 'why-it-matters', 'text'>>,
   Record<'budget-proposed', Record<'basis-points' | 'pence', 'integer'> & Record<'currency' | 'digest' | 'generated' |
-    'outcome' | 'source', 'any'> & Record<'year', 'text'>>,
-  Record<'budgeted', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'forecast-pence'
-    | 'pence', 'integer'> & Record<'heading' | 'year', 'text'>>,
+    'outcome' | 'pounds' | 'source', 'any'> & Record<'year', 'text'>>,
+  Record<'budgeted', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'pounds' | 'source', 'any'> &
+    Record<'forecast-pence' | 'pence', 'integer'> & Record<'heading' | 'year', 'text'>>,
   Record<'cancelled', Record<'reason', 'text'>>,
   Record<'care-order-made', Record<'by' | 'reason', 'text'> & Record<'final', ['yes' | 'no' | '0' | '1' | 'false' | 'n'
     | 'off' | 'on' | 'true' | 'y']>>,
   Record<'carried-forward', Record<'clause' | 'year', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' |
-    'source', 'any'> & Record<'pence', 'integer'>>,
+    'pounds' | 'source', 'any'> & Record<'pence', 'integer'>>,
   Record<'case-closed' | 'ceased-to-be-looked-after' | 'child-in-need-plan-ended' | 'child-protection-plan-ended' |
     'early-help-began' | 'no-further-action', Record<'approved-by' | 'by' | 'reason', 'text'> & Record<'covers',
     'list'>>,
   Record<'case-refused', Record<'case' | 'reason', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' |
     'source', 'any'>>,
-  Record<'case-submitted', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'heading',
-    'text'> & Record<'pence', 'integer'>>,
+  Record<'case-submitted', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'pounds' | 'source', 'any'> &
+    Record<'heading', 'text'> & Record<'pence', 'integer'>>,
   Record<'channel-panel-held', Record<'by' | 'decision' | 'reason', 'text'>>,
   Record<'channel-reviewed' | 'transition-reviewed', Record<'by' | 'progress' | 'reason', 'text'> & Record<'review-on',
     'date'>>,
@@ -178,20 +178,20 @@ interface Events extends
   Record<'child-seen' | 'private-fostering-visited', Record<'alone', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' |
     'on' | 'true' | 'y']> & Record<'by' | 'reason', 'text'>>,
   Record<'committed', Record<'case' | 'heading', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' |
-    'source', 'any'> & Record<'pence', 'integer'>>,
+    'pounds' | 'source', 'any'> & Record<'pence', 'integer'>>,
   Record<'contribution-requested', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> &
     Record<'from' | 'year', 'text'>>,
   Record<'contributions-agreed', Record<'by' | 'currency' | 'digest' | 'generated' | 'outcome' | 'reason' | 'source',
     'any'> & Record<'year', 'text'>>,
   Record<'contributions-discussed' | 'shares-pledged', Record<'currency' | 'digest' | 'generated' | 'outcome' |
     'source', 'any'> & Record<'year', 'text'>>,
-  Record<'corrected', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'entry' |
-    'reason', 'text'> & Record<'pence', 'integer'>>,
+  Record<'corrected', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'pounds' | 'source', 'any'> &
+    Record<'entry' | 'reason', 'text'> & Record<'pence', 'integer'>>,
   Record<'council-involved', Record<'child' | 'council', 'text'> & Record<'role', ['where-it-happened' | 'home' |
     'looks-after' | 'it-looks-after-the-child' | 'the-child-normally-lives-in-its-area' |
     'the-incident-happened-in-its-area']>>,
-  Record<'cut-notified' | 'lapsed' | 'waived', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'>
-    & Record<'from' | 'reason' | 'year', 'text'> & Record<'pence', 'integer'>>,
+  Record<'cut-notified' | 'lapsed' | 'waived', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'pounds' |
+    'source', 'any'> & Record<'from' | 'reason' | 'year', 'text'> & Record<'pence', 'integer'>>,
   Record<'decided', Record<'by' | 'case' | 'decision' | 'reason', 'text'> & Record<'currency' | 'digest' | 'generated' |
     'outcome' | 'source', 'any'>>,
   Record<'decision' | 'discussion', Record<'item' | 'what', 'text'>>,
@@ -199,8 +199,8 @@ interface Events extends
   Record<'delegated' | 'substitute-named', Record<'person' | 'post', 'text'> & Record<'seat', 'any'> & Record<'until',
     'date'>>,
   Record<'delegation-ended' | 'stood-down', Record<'person' | 'post', 'text'> & Record<'seat', 'any'>>,
-  Record<'due', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'from' | 'year',
-    'text'> & Record<'pence', 'integer'>>,
+  Record<'due', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'pounds' | 'source', 'any'> & Record<'from' |
+    'year', 'text'> & Record<'pence', 'integer'>>,
   Record<'duty-done', Record<'duty', 'text'>>,
   Record<'early-help-assessed', Record<'by' | 'child-views' | 'lead-practitioner' | 'needs' | 'reason' | 'strengths',
     'text'> & Record<'family-agrees', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
@@ -260,12 +260,12 @@ interface Events extends
   Record<'immediate-action-determined', Record<'action' | 'by' | 'owner' | 'reason', 'text'> & Record<'due', 'date'>>,
   Record<'immediate-action-done', Record<'action' | 'by' | 'outcome', 'text'>>,
   Record<'imported', Record<'not-held', 'any'> & Record<'stage', 'text'>>,
-  Record<'in-kind', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'from' |
-    'reason', 'text'> & Record<'pence', 'integer'>>,
+  Record<'in-kind', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'pounds' | 'source', 'any'> & Record<'from'
+    | 'reason', 'text'> & Record<'pence', 'integer'>>,
   Record<'incident-details', Record<'account' | 'child' | 'disability' | 'ethnicity' | 'place' | 'sex', 'text'> &
     Record<'incident-date', 'date'>>,
   Record<'income-reversed', Record<'clause' | 'from' | 'heading' | 'year', 'text'> & Record<'currency' | 'digest' |
-    'generated' | 'outcome' | 'source', 'any'> & Record<'pence', 'integer'>>,
+    'generated' | 'outcome' | 'pounds' | 'source', 'any'> & Record<'pence', 'integer'>>,
   Record<'information-received', Record<'by' | 'reason' | 'summary', 'text'> & Record<'nil', ['yes' | 'no' | '0' | '1' |
     'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'information-requested', Record<'agencies', 'list'> & Record<'by' | 'reason', 'text'> & Record<'due', 'date'>>,
@@ -300,7 +300,7 @@ interface Events extends
     'nobody-attended' | 'place', 'any'> & Record<'grades' | 'parties' | 'standards', 'list'>>,
   Record<'organisation-joined', Record<'agency' | 'organisation' | 'succeeds', 'text'>>,
   Record<'paid', Record<'clause' | 'commitment' | 'grant' | 'heading' | 'review', 'text'> & Record<'currency' | 'digest'
-    | 'generated' | 'outcome' | 'source', 'any'> & Record<'pence', 'integer'>>,
+    | 'generated' | 'outcome' | 'pounds' | 'source', 'any'> & Record<'pence', 'integer'>>,
   Record<'panel-answered', Record<'by' | 'reason', 'text'> & Record<'outcome', ['agrees' | 'disagrees' |
     'more-information' | 'national-review' | 'it-agrees-with-the-decision' | 'it-disagrees-with-the-decision' |
     'it-is-considering-a-national-review' | 'it-needs-more-information']>>,
@@ -312,9 +312,9 @@ interface Events extends
   Record<'period-locked', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'period',
     'text'>>,
   Record<'planned', Record<'body' | 'chair' | 'place', 'text'> & Record<'date', 'date'> & Record<'items', 'list'>>,
-  Record<'pledged', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'from' | 'year',
-    'text'> & Record<'pence' | 'years', 'integer'> & Record<'replaces', ['yes' | 'no' | '0' | '1' | 'false' | 'n' |
-    'off' | 'on' | 'true' | 'y']>>,
+  Record<'pledged', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'pounds' | 'source', 'any'> & Record<'from'
+    | 'year', 'text'> & Record<'pence' | 'years', 'integer'> & Record<'replaces', ['yes' | 'no' | '0' | '1' | 'false' |
+    'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'price-index', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'index',
     'integer'> & Record<'year', 'text'>>,
   Record<'priority-ended', Record<'priority', 'text'>>,
@@ -325,7 +325,7 @@ interface Events extends
     'date'> & Record<'risk-not-known', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']> &
     Record<'score', 'any'>>,
   Record<'received', Record<'clause' | 'from' | 'heading' | 'purpose' | 'year', 'text'> & Record<'currency' | 'digest' |
-    'generated' | 'outcome' | 'source', 'any'> & Record<'pence', 'integer'> & Record<'spend-by', 'date'>>,
+    'generated' | 'outcome' | 'pounds' | 'source', 'any'> & Record<'pence', 'integer'> & Record<'spend-by', 'date'>>,
   Record<'recommendation-answered', Record<'completed-on' | 'dropped-on' | 'evidence' | 'linked-action' | 'what', 'any'>
     & Record<'recommendation' | 'response', 'text'>>,
   Record<'recommendation-made', Record<'reason', 'text'> & Record<'recommendation', ['local-review' | 'national-review'
@@ -340,24 +340,24 @@ interface Events extends
   Record<'referral-received', Record<'account' | 'by' | 'child' | 'disability' | 'ethnicity' | 'place' | 'reason' |
     'sex', 'text'> & Record<'in-need', 'any'> & Record<'incident-date', 'date'>>,
   Record<'released', Record<'commitment' | 'reason', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' |
-    'source', 'any'> & Record<'none-paid', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']> &
-    Record<'pence', 'integer'>>,
+    'pounds' | 'source', 'any'> & Record<'none-paid', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true'
+    | 'y']> & Record<'pence', 'integer'>>,
   Record<'reminder-sent', Record<'agencies', 'list'> & Record<'by' | 'reason', 'text'> & Record<'to', 'any'>>,
   Record<'reopened', Record<'agency-name' | 'by' | 'challenge' | 'reason' | 'wanted', 'text'>>,
   Record<'report-decided', Record<'approved-by' | 'by' | 'outcome' | 'reason', 'text'> & Record<'covers', 'list'> &
     Record<'warning-lifted', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'request-answered', Record<'by' | 'exemptions' | 'outcome' | 'reason', 'text'>>,
-  Record<'reservation-posted', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> &
+  Record<'reservation-posted', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'pounds' | 'source', 'any'> &
     Record<'pence', 'integer'> & Record<'reservation', 'text'>>,
   Record<'reservation-voided', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> &
     Record<'reason' | 'reservation', 'text'>>,
   Record<'reserve-added', Record<'clause' | 'reserve', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome'
-    | 'source', 'any'> & Record<'from-balance', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' |
-    'y']> & Record<'pence', 'integer'>>,
+    | 'pounds' | 'source', 'any'> & Record<'from-balance', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' |
+    'true' | 'y']> & Record<'pence', 'integer'>>,
   Record<'reserve-drawn', Record<'clause' | 'reserve', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome'
-    | 'source', 'any'> & Record<'pence', 'integer'>>,
-  Record<'reserved', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'heading',
-    'text'> & Record<'pence', 'integer'> & Record<'until', 'date'>>,
+    | 'pounds' | 'source', 'any'> & Record<'pence', 'integer'>>,
+  Record<'reserved', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'pounds' | 'source', 'any'> &
+    Record<'heading', 'text'> & Record<'pence', 'integer'> & Record<'until', 'date'>>,
   Record<'resolved' | 'withdrawn', Record<'by' | 'decision' | 'outcome' | 'reason', 'text'>>,
   Record<'responded', Record<'agency-name' | 'by' | 'reason' | 'response', 'text'>>,
   Record<'return-received', Record<'*', 'any'> & Record<'by' | 'reason' | 's11-allegations' | 's11-joint-work' |
@@ -368,7 +368,7 @@ interface Events extends
   Record<'review-ended', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'review',
     'text'>>,
   Record<'review-started', Record<'by' | 'reason' | 'review', 'text'> & Record<'currency' | 'digest' | 'generated' |
-    'outcome' | 'source', 'any'> & Record<'pence', 'integer'>>,
+    'outcome' | 'pounds' | 'source', 'any'> & Record<'pence', 'integer'>>,
   Record<'reviewed' | 'scored', Record<'by' | 'owner' | 'reason', 'text'> & Record<'impact' | 'likelihood', 'integer'> &
     Record<'review-on', 'date'> & Record<'score', 'any'>>,
   Record<'reviewer-appointed' | 'reviewer-checked', Record<'by' | 'reason', 'text'> & Record<'conflict-of-interest' |
@@ -384,7 +384,7 @@ interface Events extends
   Record<'signed-off', Record<'by' | 'reason', 'text'> & Record<'vote', 'any'>>,
   Record<'signs-of-harm-decided', Record<'about', 'any'> & Record<'by' | 'reason', 'text'>>,
   Record<'spent', Record<'clause' | 'grant' | 'heading' | 'review', 'text'> & Record<'currency' | 'digest' | 'generated'
-    | 'outcome' | 'source', 'any'> & Record<'pence', 'integer'>>,
+    | 'outcome' | 'pounds' | 'source', 'any'> & Record<'pence', 'integer'>>,
   Record<'step-done', Record<'by' | 'step', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source',
     'any'>>,
   Record<'step-reopened', Record<'by' | 'reason' | 'step', 'text'>>,
@@ -409,8 +409,8 @@ interface Events extends
   Record<'training-held', Record<'absent' | 'attended' | 'booked' | 'places', 'integer'> & Record<'by' | 'reason',
     'text'> & Record<'charges', 'any'>>,
   Record<'transition-plan-begun', Record<'by' | 'goals' | 'needs' | 'reason', 'text'> & Record<'review-on', 'date'>>,
-  Record<'undertaken', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'> & Record<'from' |
-    'reason' | 'year', 'text'> & Record<'pence' | 'years', 'integer'>>,
+  Record<'undertaken', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'pounds' | 'source', 'any'> &
+    Record<'from' | 'reason' | 'year', 'text'> & Record<'pence' | 'years', 'integer'>>,
   Record<'uplift-agreed', Record<'basis-points', 'integer'> & Record<'currency' | 'digest' | 'generated' | 'outcome' |
     'source', 'any'> & Record<'year', 'text'>>,
   Record<'views-acted-on', Record<'by' | 'changed' | 'reason', 'text'>>,

@@ -21,3 +21,5 @@ void safeguard_area_record_write_schema (SafeguardAreaRecord *self,
                                          const SafeguardFields *fields,
                                          SafeguardResult *result,
                                          SafeguardJson *json);
+/* Whether a form has the field. */
+gboolean safeguard_field_is_shown (const SafeguardField *field);

@@ -69,7 +69,7 @@ write_list (const SafeguardNode *list, const SafeguardNode *kept, SafeguardJson 
 static gboolean
 may_have_text (const char *name, const SafeguardField *field)
 {
-  if (g_str_equal (name, SAFEGUARD_FIELD_CORRECTS) || g_str_equal (name, SAFEGUARD_FIELD_TEXT_READ)
+  if (g_str_equal (name, SAFEGUARD_FIELD_CORRECTS) || safeguard_is_library_field (name)
       || g_str_equal (name, SAFEGUARD_FIELD_RECORDED_BY))
     return FALSE;
 

@@ -89,7 +89,9 @@
   <gresource prefix="/org/safeguard/defaults">
     <file alias="england-casework.yaml">defaults/england-casework.yaml</file>
     <file alias="incident-casework.yaml">defaults/incident-casework.yaml</file>
+    <file alias="entry-names.yaml">defaults/entry-names.yaml</file>
     <file alias="form-groups.yaml">defaults/form-groups.yaml</file>
+    <file alias="other-names.yaml">defaults/other-names.yaml</file>
     <file alias="record-links.yaml">defaults/record-links.yaml</file>
     <file alias="import-stages.yaml">defaults/import-stages.yaml</file>
     <file alias="record-documents.yaml">defaults/record-documents.yaml</file>

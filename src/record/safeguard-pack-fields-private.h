@@ -8,14 +8,24 @@
 #define SAFEGUARD_FIELD_PACK_FIELDS "pack-fields"
 /* The rules also ignore what the reader found in an event's text. */
 #define SAFEGUARD_FIELD_TEXT_READ "text-read"
+/* They ignore this too. It has a doubtful name that was typed for the event or for a choice. */
+#define SAFEGUARD_FIELD_ENTERED_AS "entered-as"
 
-/* Whether @name is one of those two members, or is on the list in @payload. */
+/* Whether the library writes @name on an event of any type. A value from a caller is ignored. */
+static inline gboolean
+safeguard_is_library_field (const char *name)
+{
+  return g_str_equal (name, SAFEGUARD_FIELD_TEXT_READ)
+         || g_str_equal (name, SAFEGUARD_FIELD_ENTERED_AS);
+}
+
+/* Whether @name is one of those three members, or is on the list in @payload. */
 static inline gboolean
 safeguard_is_pack_field (const SafeguardNode *payload, const char *name)
 {
   const SafeguardNode *list = safeguard_node_get (payload, SAFEGUARD_FIELD_PACK_FIELDS);
 
-  if (g_str_equal (name, SAFEGUARD_FIELD_TEXT_READ))
+  if (safeguard_is_library_field (name))
     return TRUE;
   if (list == NULL)
     return FALSE;

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "safeguard-reporter-jobs-private.h"
+
 #define MAX_OTHER_NAMES 12
 
 /* In the order of a form. */
@@ -74,7 +76,9 @@ safeguard_reporter_understand (const char *role)
     if (strcmp (reporters[i].value, id) == 0 || g_strv_contains (reporters[i].also, id))
       return reporters[i].value;
 
-  return role;
+  const char *of_job = safeguard_reporter_find_role_of_job (role);
+
+  return of_job != NULL ? safeguard_reporter_understand (of_job) : role;
 }
 
 gboolean

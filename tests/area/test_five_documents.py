@@ -265,7 +265,9 @@ class Errors(Case):
                 self.assertIsNone(error.nearest)
                 self.assertTrue(error.remedy.endswith('facts ' + entry), error.remedy)
         for typed in ['child', 'notify-looked-after-death']:
-            self.assertNotIn('=yes', self.rejected(create(RUTLAND, 'incident'), typed).remedy)
+            error = self.rejected(create(RUTLAND, 'incident'), typed)
+            self.assertIsNone(error.nearest)
+            self.assertNotIn('=yes', error.remedy.replace('=yes/no', ''))
 
     def test_a_rejected_choice_names_its_field_and_lists_the_choices(self):
         fund = create(STOCKPORT_2010, 'fund')
@@ -281,12 +283,11 @@ class Errors(Case):
             self.assertEqual(error.path, field)
             self.assertIn(choice, error.remedy)
 
-    def test_the_hint_for_an_amount_repeats_only_an_amount(self):
-        for typed, entry in [('£25,000', 'pence=£25,000'), ('310.50', 'pence=£310.50'),
-                             ('Jo Hill', 'pence=£12.50')]:
+    def test_the_hint_for_an_amount_repeats_no_value(self):
+        for typed in ['£25,000', '310.50', 'Jo Hill']:
             error = self.rejected(create(RUTLAND, 'fund'), 'received', {'from': 'police', 'amount': typed})
-            self.assertIn(entry, error.remedy)
-            self.assertNotIn('Jo Hill', str(error))
+            self.assertIn('pounds=NUMBER', error.remedy)
+            self.assertNotIn(typed, str(error))
 
 
 if __name__ == '__main__':

@@ -248,15 +248,15 @@ class Hints(CommandTest):
 
     def test_a_hint_is_kept_when_its_error_is_given_an_event_and_a_place(self):
         self.assertEqual(self.run_command('new', 'fund', 'f.json', '--area', 'leeds')[0], 0)
-        for fields, code, hint in ((['pence=12.50'], 'wrong-type', 'write pounds with their sign'),
-                                   ([], 'missing-key', 'FIELD=VALUE')):
-            error = self.assert_refused(['add', 'f.json', 'received', 'from=police', *fields], code, hint)
+        for fields, code, hint in ((['received', 'from=police', 'qqqq=1'], 'unknown-key', 'TYPE --list'),
+                                   (['review-ended'], 'missing-key', 'FIELD=VALUE')):
+            error = self.assert_refused(['add', 'f.json', *fields], code, hint)
             self.assertNotIn(hint, error['message'] + error['remedy'])
             self.assertTrue((error['message'] + error['remedy']).isprintable())
 
     def test_a_hint_is_kept_when_its_error_is_given_the_choices(self):
         self.assertEqual(self.run_command('new', 'concern', 'c.json', '--area', 'leeds')[0], 0)
-        words = 'add', 'c.json', 'facts', 'reporter=wizard'
+        words = 'add', 'c.json', 'judgement', 'duty=wizard', 'by=a', 'reason=b'
         self.assertIn("'safeguard add FILE TYPE --list'", ' '.join(self.run_command(*words)[2].split()))
 
     def test_only_people_get_the_hint_in_a_reports_notice(self):

@@ -17,6 +17,11 @@ def list_names(remedy):
     return re.split(', | or ', re.search(r'(?:: |such as )(.*?)\.( |$)', remedy)[1])
 
 
+def list_items(remedy):
+    """The events, fields or choices in a list with labels."""
+    return re.findall(r'[:;] ([a-z0-9-]+)(?==| \(|[;.]| [a-z-]+=)', remedy)
+
+
 class ErrorsTest(unittest.TestCase):
     def reject(self, kind, event, area=AREA, **fields):
         with self.assertRaises(safeguard.Error) as caught:
@@ -26,16 +31,19 @@ class ErrorsTest(unittest.TestCase):
     def test_an_unknown_field_lists_the_fields(self):
         error = self.reject('fund', 'pledged', from_='police', amount=2500000)
         self.assertEqual((error.code, error.path, error.nearest), ('unknown-key', 'amount', None))
-        self.assertLessEqual({'from', 'pence'}, set(list_names(error.remedy)))
+        self.assertLessEqual({'from', 'pounds'}, set(list_items(error.remedy)))
 
     def test_every_event_lists_the_fields_of_its_form(self):
         for kind in KINDS:
             record = AREA.create(kind)
             for event in set(record.list_event_types()) - {'imported'}:
-                fields = set(record.describe(event)['properties']) - {'time'}
-                listed = set(list_names(self.reject(kind, event, qqqq=1).remedy)) - {'time'}
+                schema = record.describe(event)
+                fields = {'pounds' if name == 'pence' else name for name in schema['properties']} - {'time'}
+                listed = set(list_items(self.reject(kind, event, qqqq=1).remedy.split('correct its fields')[-1]))
                 with self.subTest(kind=kind, event=event):
-                    self.assertTrue(listed >= fields if len(fields) <= 60 else listed & fields, (listed, fields))
+                    self.assertLessEqual(listed, fields)
+                    self.assertEqual(len(listed), min(len(fields), 8))
+                    self.assertLessEqual(set(schema['required']) - {'at', 'pence'}, listed)
 
     def test_a_field_is_suggested_only_if_it_would_work(self):
         for kind, event, fields, nearest in (
@@ -48,7 +56,7 @@ class ErrorsTest(unittest.TestCase):
                 ('fund', 'spent', {'date': '2026-05-01', 'at': '2026-05-01'}, None)):
             with self.subTest(fields):
                 self.assertEqual(self.reject(kind, event, **fields).nearest, nearest)
-        self.assertIn('age', list_names(self.reject('concern', 'facts', child_age=3).remedy))
+        self.assertIn('age', list_items(self.reject('concern', 'facts', child_age=3).remedy))
 
     def test_an_unknown_type_lists_the_types(self):
         for kind, event, nearest, listed in (
@@ -59,8 +67,75 @@ class ErrorsTest(unittest.TestCase):
             with self.subTest(event):
                 error = self.reject(kind, event)
                 self.assertEqual((error.code, error.nearest), ('unknown-event', nearest))
-                self.assertIn(listed, list_names(error.remedy))
-                self.assertLessEqual(set(list_names(error.remedy)), set(AREA.create(kind).list_event_types()))
+                self.assertIn(listed, list_items(error.remedy))
+                self.assertLessEqual(set(list_items(error.remedy)), set(AREA.create(kind).list_event_types()))
+
+    def test_every_kind_lists_a_few_labelled_types_on_one_line(self):
+        for kind in KINDS:
+            record = AREA.create(kind)
+            remedy = self.reject(kind, 'qqqq').remedy
+            listed = list_items(remedy)
+            with self.subTest(kind):
+                self.assertEqual((len(listed), len(set(listed)), listed[-1]), (8, 8, 'note'))
+                self.assertNotIn('\n', remedy)
+                for event in listed:
+                    self.assertIn(record.describe(event)['title'], remedy)
+
+    def test_everyday_words_lead_to_the_event(self):
+        for kind, event, meant in (
+                ('fund', 'expense', 'spent'), ('fund', 'donation', 'received'), ('concern', 'nfa', 'no-further-action'),
+                ('concern', 'cp-plan-started', 'child-protection-plan-began'), ('dispute', 'settled', 'resolved'),
+                ('meeting', 'motion', 'vote'), ('incident', 'lcspr-began', 'local-review-commissioned'),
+                ('risk', 'logged', 'raised')):
+            with self.subTest(event):
+                self.assertEqual(list_items(self.reject(kind, event).remedy)[0], meant)
+
+    def test_a_different_act_is_not_offered(self):
+        for kind, event, wrong in (
+                ('dispute', 'not-resolved', 'resolved'), ('dispute', 'unresolved', 'resolved'),
+                ('dispute', 'de-escalated', 'escalated'), ('dispute', 'no-reply', 'responded'),
+                ('concern', 'child-not-seen', 'child-seen'), ('concern', 'care-plan-made', 'care-order-made'),
+                ('concern', 'early-help-started', 'early-help-ended'), ('fund', 'unpaid', 'paid'),
+                ('incident', 'notification-not-sent', 'notification-sent')):
+            with self.subTest(event):
+                error = self.reject(kind, event)
+                self.assertIsNone(error.nearest)
+                self.assertEqual(len(list_items(error.remedy)), 8)
+                self.assertNotIn(wrong, list_items(error.remedy))
+
+    def test_only_a_typing_mistake_has_a_nearest_type(self):
+        for kind, event, nearest in (
+                ('incident', 'rapid-review-snet', 'rapid-review-sent'), ('incident', 'rapid-review-set', None),
+                ('concern', 'early-help-needed', None), ('dispute', 'opened', None), ('meeting', 'reopened', None),
+                ('fund', 'budget', None), ('fund', 'recieved', 'received'), ('concern', 'childseen', 'child-seen')):
+            with self.subTest(event):
+                error = self.reject(kind, event)
+                self.assertEqual(error.nearest, nearest)
+                self.assertTrue(nearest is None or list_items(error.remedy)[0] == nearest)
+
+    def test_a_partner_who_paid_is_offered_income(self):
+        self.assertEqual(list_items(self.reject('fund', 'paid', partner='police', pounds=1).remedy)[0], 'received')
+
+    def test_levels_and_choices_have_labels_and_are_listed_once(self):
+        stockport = safeguard.Area.open('stockport', now='2019-10-01')
+        for event, field, others, code in (('judgement', 'level', {'by': 'a', 'reason': 'b'}, 'unknown-level'),
+                                           ('placement-made', 'placement-type', {}, 'wrong-value')):
+            error = self.reject('concern', event, stockport, **{field: 'qqqq'}, **others)
+            choices = stockport.create('concern').describe(event)['properties'][field]['oneOf']
+            with self.subTest(field):
+                self.assertEqual((error.code, error.path), (code, field))
+                self.assertEqual(list_items(error.remedy), [choice['enum'][0] for choice in choices])
+                for choice in choices:
+                    self.assertEqual(str(error).count(choice['title']), 1)
+
+    def test_advice_repeats_no_text_and_danger_is_still_reported(self):
+        for event, fields in (('Zebedee hurt', {'text': 'Zebedee is not breathing'}),
+                              ('facts', {'qqqq': 'Zebedee', 'zebedee': 'x', 'immediate_danger': True}),
+                              ('facts', {'reporter': 'Zebedee', 'immediate_danger': True})):
+            with self.subTest(event):
+                error = self.reject('concern', event, **fields)
+                self.assertNotIn('zebedee', str(error).lower())
+                self.assertIn('999', error.danger['says'])
 
     def test_left_and_arrived_accept_person(self):
         meeting = AREA.create('meeting')

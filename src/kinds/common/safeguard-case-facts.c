@@ -211,8 +211,8 @@ safeguard_event_check_role (SafeguardPolicy *policy,
                        role)
                 >= 0
          || safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE, field,
-                                               "Use a role from " SAFEGUARD_HINT_SCHEMA
-                                               ", such as teacher, professional or public.",
+                                               "Anyone who works in children's social care, "
+                                               "including a manager, is 'social-worker'.",
                                                "the role is not recognised");
 }
 

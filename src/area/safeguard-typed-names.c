@@ -1,0 +1,309 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-typed-names-private.h"
+
+#include <string.h>
+
+#include "safeguard-nearest-private.h"
+#include "safeguard-step-wording-private.h"
+
+/* These limit the work for a very long name. */
+#define MAX_WORDS 16
+#define MAX_BYTES 120
+
+/* Two forms of a word share at least this many letters, and one has at most this many more. */
+#define MIN_STEM 4
+#define MAX_ENDING 3
+#define MIN_INITIALS 3
+
+#define MATCH_IN_ID 1.0
+#define MATCH_BY_SYNONYM 0.85
+#define MATCH_IN_LABEL 0.6
+
+const SafeguardNode *
+safeguard_entry_names_get (const char *section)
+{
+  static SafeguardDocument *defaults;
+
+  return safeguard_node_get (
+      safeguard_step_defaults_load ("/org/safeguard/defaults/entry-names.yaml", &defaults),
+      section);
+}
+
+gboolean
+safeguard_word_list_has (const SafeguardNode *list, const char *word)
+{
+  if (list != NULL)
+    SAFEGUARD_NODE_FOREACH (item, list)
+      if (g_str_equal (item->text, word))
+        return TRUE;
+
+  return FALSE;
+}
+
+static gboolean
+is_listed (const char *section, const char *word)
+{
+  return safeguard_word_list_has (safeguard_entry_names_get (section), word);
+}
+
+static gboolean
+has_any (char *const *words, const SafeguardNode *list)
+{
+  for (; *words != NULL; words++)
+    if (safeguard_word_list_has (list, *words))
+      return TRUE;
+
+  return FALSE;
+}
+
+/* --- words */
+
+char **
+safeguard_name_split (const char *text)
+{
+  g_autofree char *start = g_strndup (text != NULL ? text : "", MAX_BYTES);
+  GPtrArray *words = g_ptr_array_new ();
+
+  for (const char *c = start; *c != '\0' && words->len < MAX_WORDS;)
+    {
+      gssize length = 0;
+
+      while (g_ascii_isalnum (c[length]))
+        length++;
+      if (length > 0)
+        g_ptr_array_add (words, g_ascii_strdown (c, length));
+      c += MAX (length, 1);
+    }
+  g_ptr_array_add (words, NULL);
+
+  return (char **)g_ptr_array_free (words, FALSE);
+}
+
+char **
+safeguard_name_list_keywords (const char *text)
+{
+  g_auto (GStrv) words = safeguard_name_split (text);
+  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
+
+  for (char **word = words; *word != NULL; word++)
+    if (!is_listed ("ignored", *word) && !is_listed ("negatives", *word))
+      g_strv_builder_add (builder, *word);
+
+  g_auto (GStrv) keywords = g_strv_builder_end (builder);
+
+  return keywords[0] != NULL ? g_steal_pointer (&keywords) : g_steal_pointer (&words);
+}
+
+/* Such as "decided" and "decision". */
+static gboolean
+has_same_stem (const char *one, const char *other)
+{
+  gsize shared = 0;
+
+  while (one[shared] != '\0' && one[shared] == other[shared])
+    shared++;
+  if (one[shared] == other[shared])
+    return TRUE;
+
+  gsize ending = MIN (strlen (one), strlen (other)) - shared;
+
+  return shared >= MIN_STEM && ending <= MAX_ENDING;
+}
+
+/* A word that entry-names.yaml lists was probably typed on purpose. */
+static gboolean
+is_real_word (const char *word)
+{
+  SAFEGUARD_NODE_FOREACH (synonyms, safeguard_entry_names_get ("synonyms"))
+    if (g_str_equal (synonyms->key, word) || safeguard_word_list_has (synonyms, word))
+      return TRUE;
+
+  return is_listed ("negatives", word);
+}
+
+static gboolean
+is_same_word (const char *typed, const char *ours)
+{
+  if (has_same_stem (typed, ours))
+    return TRUE;
+
+  /* Two more letters at the start make another word, as in "reopened". */
+  gboolean has_prefix = *typed != *ours && ABS ((int)strlen (typed) - (int)strlen (ours)) > 1;
+
+  return !has_prefix && safeguard_nearly_alike (typed, ours) && !is_real_word (typed);
+}
+
+static gboolean
+has_word (char *const *ours, const char *typed)
+{
+  for (; ours != NULL && *ours != NULL; ours++)
+    if (is_same_word (typed, *ours))
+      return TRUE;
+
+  return FALSE;
+}
+
+static gboolean
+is_synonym (const char *typed, const char *ours)
+{
+  const SafeguardNode *synonyms = safeguard_node_get (safeguard_entry_names_get ("synonyms"), ours);
+
+  if (synonyms != NULL)
+    SAFEGUARD_NODE_FOREACH (synonym, synonyms)
+      if (has_same_stem (typed, synonym->text))
+        return TRUE;
+
+  return FALSE;
+}
+
+/* Such as "dob" for "date-of-birth". */
+static gboolean
+is_initials (const char *typed, char *const *words)
+{
+  gsize n = 0;
+
+  while (words[n] != NULL && typed[n] == words[n][0])
+    n++;
+
+  return n >= MIN_INITIALS && words[n] == NULL && typed[n] == '\0';
+}
+
+double
+safeguard_word_match (const char *word, char *const *id, char *const *label)
+{
+  if (has_word (id, word) || is_initials (word, id))
+    return MATCH_IN_ID;
+  /* As a word of a longer name, "at" is not a date and "to" is not a stage. */
+  for (char *const *ours = id; *ours != NULL; ours++)
+    {
+      gboolean is_keyword = id[1] == NULL || !is_listed ("ignored", *ours);
+
+      if (is_synonym (word, *ours) && is_keyword)
+        return MATCH_BY_SYNONYM;
+    }
+
+  return strlen (word) >= MIN_STEM && has_word (label, word) ? MATCH_IN_LABEL : 0;
+}
+
+/* --- names */
+
+double
+safeguard_name_match (const char *typed, const char *id, const char *label)
+{
+  g_auto (GStrv) words = safeguard_name_list_keywords (typed);
+  g_auto (GStrv) id_words = safeguard_name_split (id);
+  g_auto (GStrv) label_words = safeguard_name_split (label);
+  double sum = 0;
+
+  for (char **word = words; *word != NULL; word++)
+    sum += safeguard_word_match (*word, id_words, label_words);
+
+  return sum / MAX (g_strv_length (words), 1);
+}
+
+/* Such as "unresolved" for "resolved". */
+static gboolean
+is_negated_by_prefix (const char *word, char *const *others)
+{
+  SAFEGUARD_NODE_FOREACH (prefix, safeguard_entry_names_get ("negative-prefixes"))
+    {
+      gboolean has_prefix = g_str_has_prefix (word, prefix->text);
+
+      if (has_prefix && has_word (others, word + strlen (prefix->text)))
+        return !has_word (others, word);
+    }
+
+  return FALSE;
+}
+
+/* Whether @typed says that one of the words of @id did not happen. */
+static gboolean
+denies (char *const *typed, char *const *id)
+{
+  gboolean follows_negative = FALSE;
+
+  for (; *typed != NULL; typed++)
+    {
+      if (is_negated_by_prefix (*typed, id))
+        return TRUE;
+      if (follows_negative && safeguard_word_match (*typed, id, NULL) > 0)
+        return TRUE;
+      follows_negative |= is_listed ("negatives", *typed);
+    }
+
+  return FALSE;
+}
+
+static gboolean
+is_only_on_side (char *const *words, const SafeguardNode *side, const SafeguardNode *other)
+{
+  return has_any (words, side) && !has_any (words, other);
+}
+
+gboolean
+safeguard_name_is_opposite (const char *typed, const char *id, const char *label)
+{
+  g_auto (GStrv) words = safeguard_name_split (typed);
+  g_auto (GStrv) ours = safeguard_name_split (id);
+
+  SAFEGUARD_NODE_FOREACH (pair, safeguard_entry_names_get ("opposites"))
+    {
+      const SafeguardNode *one = pair->first, *other = one->next;
+
+      if (is_only_on_side (words, one, other) && is_only_on_side (ours, other, one))
+        return TRUE;
+      if (is_only_on_side (words, other, one) && is_only_on_side (ours, one, other))
+        return TRUE;
+    }
+  if (!denies (words, ours))
+    return FALSE;
+
+  const SafeguardNode *negatives = safeguard_entry_names_get ("negatives");
+  g_auto (GStrv) label_words = safeguard_name_split (label);
+  gboolean says_no = has_any (ours, negatives) || has_any (label_words, negatives);
+
+  return !says_no && !has_any (ours, safeguard_entry_names_get ("negative-acts"));
+}
+
+gboolean
+safeguard_name_is_typo (const char *typed, const char *id)
+{
+  g_auto (GStrv) words = safeguard_name_split (typed);
+  g_auto (GStrv) ours = safeguard_name_split (id);
+  g_autofree char *letters = g_strjoinv ("", words), *our_letters = g_strjoinv ("", ours);
+
+  if (g_str_equal (letters, our_letters))
+    return TRUE;
+  if (g_strv_length (words) != g_strv_length (ours)
+      || !safeguard_nearly_alike (letters, our_letters))
+    return FALSE;
+  for (guint i = 0; words[i] != NULL; i++)
+    if (!is_same_word (words[i], ours[i]))
+      return FALSE;
+
+  return !safeguard_name_is_opposite (typed, id, NULL);
+}
+
+gboolean
+safeguard_name_has_same_words (const char *typed, const char *id)
+{
+  g_auto (GStrv) words = safeguard_name_split (typed);
+  g_auto (GStrv) ours = safeguard_name_split (id);
+
+  if (words[0] == NULL)
+    return FALSE;
+  if (words[1] == NULL && is_initials (words[0], ours))
+    return TRUE;
+  for (char **word = words; *word != NULL; word++)
+    if (!has_word (ours, *word) && !is_listed ("ignored", *word))
+      return FALSE;
+  for (char **word = ours; *word != NULL; word++)
+    {
+      gboolean is_optional = is_listed ("ignored", *word) || is_listed ("implied", *word);
+
+      if (!is_optional && !has_word (words, *word))
+        return FALSE;
+    }
+
+  return TRUE;
+}

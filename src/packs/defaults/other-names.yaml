@@ -1,0 +1,26 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+# Other names that could be read in two ways. The entry keeps the name in `entered-as`, and the summary says how it was read.
+# These defaults apply to every edition, including pinned ones.
+
+# Each of these is in an event's `also`, but people use it for a different act too.
+events:
+  rapid-review-started: >-
+    This says that the rapid review panel has met, and ends the tasks to collect agencies' returns.
+    To record asking for the returns, use 'information-requested'.
+  rapid-review: &review-completed This says that the rapid review is complete. To record only its meeting, use 'rapid-review-convened'.
+  rapid-review-held: *review-completed
+  notified: This says that the national panel was notified.
+  aware: This says that the council became aware of the incident, which starts the time for notifying.
+  published: This says that the report of the local review was published.
+  cspr: &review-decided This says that the partners decided to hold the review.
+  lcspr: *review-decided
+  practice-review: *review-decided
+  scr: *review-decided
+  serious-case-review: *review-decided
+
+# Other names for a field's choices. A name that is added here must be accepted for ever.
+choices:
+  placement-type:
+    foster-care:
+      is: other
+      says: If the carer has only temporary approval to foster, use 'temporary-carer', which needs more visits.

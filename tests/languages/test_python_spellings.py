@@ -1,0 +1,160 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Other ways to write an entry: pounds, a choice's words, jobs, and names that could be read in two ways."""
+import decimal
+import json
+import unittest
+
+import safeguard
+
+AREA = safeguard.Area.open('rutland', now='2026-09-21T12:00')
+
+
+def list_stored(record):
+    return json.loads(record.to_json())['events']
+
+
+def store(kind, event, **fields):
+    record = AREA.create(kind)
+    record.add(event, **fields)
+    return list_stored(record)[-1]
+
+
+def find_notices(record, *words):
+    return [notice for notice in record.evaluate().summary.notices if all(word in notice for word in words)]
+
+
+class Case(unittest.TestCase):
+    def reject(self, kind, event, **fields):
+        with self.assertRaises(safeguard.Error) as caught:
+            store(kind, event, **fields)
+        return caught.exception.code, caught.exception.path
+
+
+class PoundsTest(Case):
+    def test_pounds_are_stored_as_pence(self):
+        for fields, pence in (
+                ({'pounds': 13800}, 1380000), ({'pence': 13800}, 13800), ({'pounds': 19.99}, 1999),
+                ({'pounds': 1.15}, 115), ({'pounds': 0.07}, 7), ({'pounds': 12.0}, 1200), ({'pounds': '.5'}, 50),
+                ({'pounds': '£1,250.50'}, 125050), ({'pounds': decimal.Decimal('19.990')}, 1999),
+                ({'pounds': decimal.Decimal('19.989999999999998')}, 1999),
+                ({'pounds': decimal.Decimal('1E+3')}, 100000),
+                ({'pounds': '5', 'pence': ''}, 500), ({'pence': '5', 'pounds': ''}, 5), ({'Pounds': 1}, 100)):
+            with self.subTest(fields):
+                event = store('fund', 'received', from_='police', **fields)
+                self.assertEqual(event['pence'], pence)
+                self.assertNotIn('pounds', event)
+
+    def test_every_penny_of_a_float_is_exact(self):
+        fund = AREA.create('fund')
+        amounts = [*range(1, 120), *range(99_999_950, 100_000_050)]
+        for pence in amounts:
+            fund.add('spent', heading='training', pounds=pence / 100)
+        self.assertEqual([event['pence'] for event in list_stored(fund)], amounts)
+
+    def test_bad_amounts_are_rejected(self):
+        for fields, code in (
+                ({'pounds': 19.999}, 'wrong-type'), ({'pounds': '0.001'}, 'wrong-type'),
+                ({'pounds': 1e-9}, 'wrong-type'), ({'pounds': -1}, 'out-of-range'),
+                ({'pounds': '12,50'}, 'wrong-type'), ({'pounds': '5k'}, 'wrong-type'), ({'pounds': True}, 'wrong-type'),
+                ({'pounds': [1, 2]}, 'wrong-type'), ({'pounds': '5 CR'}, 'wrong-type'),
+                ({'pounds': '9' * 30}, 'out-of-range'), ({'pounds': 1, 'pence': 100}, 'duplicate-key'),
+                ({'pence': 100, 'pounds': 1}, 'duplicate-key')):
+            with self.subTest(fields):
+                self.assertEqual(self.reject('fund', 'received', from_='police', **fields), (code, 'pounds'))
+        self.assertEqual(self.reject('fund', 'received', from_='police', amount=1), ('unknown-key', 'amount'))
+        self.assertEqual(self.reject('fund', 'period-locked', period='2025-26', pounds=1), ('unknown-key', 'pounds'))
+
+    def test_a_correction_and_a_retry_can_use_pounds(self):
+        fund = AREA.create('fund')
+        fund.add('received', id='a', from_='police', pence=1999)
+        with self.assertRaises(safeguard.Error) as caught:
+            fund.add('received', id='a', from_='police', pounds=19.99)
+        self.assertEqual(caught.exception.code, 'duplicate-event')
+        fund.correct('a', 'Wrong amount', pounds=25)
+        self.assertEqual(list_stored(fund)[-1]['pence'], 2500)
+
+
+class ChoicesTest(Case):
+    def test_a_choice_can_be_its_words(self):
+        self.assertEqual(store('partnership', 'duty-done', duty='Yearly report')['duty'], 'yearly-report')
+        event = store('concern', 'placement-made', placement_type='Temporary carer')
+        self.assertEqual(event['placement-type'], 'temporary-carer')
+        self.assertEqual(store('concern', 'judgement', duty='Section 47', by='a', reason='b')['duty'], 'section-47')
+
+    def test_a_job_is_stored_as_its_role(self):
+        for job, role in (('housing officer', 'professional'), ('Probation Officer', 'professional'),
+                          ('paediatrician', 'nurse'), ('SENCO', 'teacher')):
+            with self.subTest(job):
+                event = store('concern', 'facts', reporter=job, record_keeper=job)
+                self.assertEqual((event['reporter'], event['record-keeper']), (role, role))
+
+    def test_doubtful_words_still_ask(self):
+        for job in ('team manager', 'manager', 'family support worker'):
+            self.assertEqual(self.reject('concern', 'facts', record_keeper=job), ('wrong-value', 'record-keeper'))
+        for word in ('kinship', 'relative', 'parent'):
+            self.assertEqual(self.reject('concern', 'placement-made', placement_type=word),
+                             ('wrong-value', 'placement-type'))
+
+    def test_foster_care_is_explained_until_it_is_corrected(self):
+        case = AREA.create('concern')
+        entry = case.add('became-looked-after', placement_type='Foster care')
+        self.assertEqual(list_stored(case)[0]['placement-type'], 'other')
+        self.assertEqual(len(find_notices(case, "'temporary-carer'", entry)), 1)
+        case.correct(entry, 'The approval is temporary', placement_type='temporary-carer')
+        self.assertEqual(find_notices(case, "'temporary-carer'"), [])
+
+
+class OtherNamesTest(Case):
+    def start(self, name):
+        incident = AREA.create('incident')
+        incident.add('facts', child_died=True, abuse=True, in_area=True)
+        incident.add('notification-sent')
+        incident.add(name, id='met')
+        return incident
+
+    def test_the_summary_says_what_was_recorded(self):
+        for name, stored in (('rapid-review-started', 'rapid-review-convened'),
+                             ('rapid-review-held', 'review-undertaken'), ('lcspr', 'local-review-decided')):
+            with self.subTest(name):
+                incident = self.start(name)
+                self.assertEqual(list_stored(incident)[-1]['type'], stored)
+                self.assertEqual(len(find_notices(incident, name, stored, 'retract entry met')), 1)
+                self.assertEqual(find_notices(self.start(stored), 'retract entry'), [])
+                self.assertEqual(*([(item.id, item.state) for item in one.evaluate().checklist]
+                                   for one in (incident, self.start(stored))))
+
+    def test_the_notice_ends_once_the_record_has_moved_on(self):
+        incident = self.start('rapid-review-started')
+        incident.add('facts-gathered')
+        self.assertEqual(len(find_notices(incident, 'retract entry met')), 1)
+        later = safeguard.Area.open('rutland', now='2026-09-22T12:00').load(incident.to_json())
+        self.assertEqual(find_notices(later, 'retract entry met'), [])
+
+    def test_a_retry_matches_an_entry_with_the_events_own_name(self):
+        with self.assertRaises(safeguard.Error) as caught:
+            self.start('rapid-review-convened').add('rapid-review-started', id='met')
+        self.assertEqual(caught.exception.code, 'duplicate-event')
+
+
+class MotionsTest(Case):
+    def vote_twice(self, words, first, second):
+        meeting = AREA.create('meeting')
+        meeting.add('opened', at='2026-09-15', body='executive')
+        for agency in ('local-authority', 'health', 'police'):
+            meeting.add('attended', person=agency, agency=agency)
+        meeting.add('vote', decision=words, item=first, local_authority='yes', health='yes', police='no')
+        meeting.add('vote', decision=words.lower(), item=second, police='yes')
+        return meeting
+
+    def test_votes_in_the_same_words_are_queried_only_if_an_item_would_join_them(self):
+        strategy = 'Adopt the neglect strategy'
+        for words, first, second, n_notices in (
+                (strategy, '', '', 1), (strategy, '4', '', 1), (strategy, '4', '4', 0), (strategy, '4', '5', 0),
+                ('Approve the budget', '', '', 0), ('Notify the panel of the incident', '', '', 0)):
+            with self.subTest(words=words, first=first, second=second):
+                meeting = self.vote_twice(words, first, second)
+                self.assertEqual(len(find_notices(meeting, "'item'", 'e5', 'e6')), n_notices)
+
+
+if __name__ == '__main__':
+    unittest.main()
