@@ -70,6 +70,8 @@ char *safeguard_cli_list_outcomes (JsonObject *answer, JsonObject *task);
 gboolean safeguard_cli_choose_outcome (JsonObject *answer, JsonObject *task, const char *act);
 /* The next step that adds @type. It is @task's own, if there is one. (transfer none) (nullable) */
 JsonObject *safeguard_cli_find_step (JsonObject *answer, const char *type, JsonObject *task);
+/* Whether @fields has @name. `pounds` counts as `pence`. */
+gboolean safeguard_cli_gives_field (JsonObject *fields, const char *name);
 /* Fills in the fields that @task and its step's @schema already know. @schema may be NULL. */
 void safeguard_cli_change_add_task (JsonObject *self, JsonObject *task, JsonObject *schema);
 /* Adapts the answer of safeguard_cli_describe() to the record's next steps, for printing. */
@@ -90,6 +92,6 @@ safeguard_cli_ask_for_task (SafeguardCommand *command, JsonObject *task, JsonObj
 /* Prints the answer of safeguard_cli_describe(). */
 void
 safeguard_cli_print_schemas (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page);
-/* Offers the next steps in @result, asks for the fields of one and saves it. Returns NULL if the
+/* Offers the next steps in @evaluated, asks for the fields of one and saves it. Returns NULL if the
  * user stops. */
-JsonObject *safeguard_cli_ask_for_event (SafeguardCommand *command, JsonObject *result);
+JsonObject *safeguard_cli_ask_for_event (SafeguardCommand *command, JsonObject *evaluated);

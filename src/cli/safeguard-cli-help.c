@@ -116,12 +116,29 @@ safeguard_cli_print_family (const char *word)
   return SAFEGUARD_EXIT_ANSWERED;
 }
 
-static gboolean
-is_called (const Entry *subject, const char *name)
+/* The subject that is called @name, in any letter case and with spaces for hyphens, or NULL. */
+static const Entry *
+find_subject (const char *name)
 {
-  g_auto (GStrv) names = g_strsplit (subject->names, " ", -1);
+  g_autofree char *id = g_strdelimit (g_ascii_strdown (name, -1), " ", '-');
 
-  return g_strv_contains ((const char *const *)names, name);
+  for (guint i = 0; i < G_N_ELEMENTS (entries); i++)
+    {
+      g_auto (GStrv) names = g_strsplit (entries[i].names != NULL ? entries[i].names : "", " ", -1);
+
+      if (g_strv_contains ((const char *const *)names, id))
+        return &entries[i];
+    }
+
+  return NULL;
+}
+
+const char *
+safeguard_cli_find_subject_guide (const char *name)
+{
+  const Entry *subject = find_subject (name);
+
+  return subject != NULL ? subject->guide : NULL;
 }
 
 gboolean
@@ -131,15 +148,14 @@ safeguard_cli_print_subject (char **words, guint n_words)
 
   for (guint i = 1; i < n_words; i++)
     g_string_append_printf (name, " %s", words[i]);
-  g_strdelimit (g_string_ascii_down (name)->str, " ", '-');
-  for (guint i = 0; i < G_N_ELEMENTS (entries); i++)
-    if (entries[i].names != NULL && is_called (&entries[i], name->str))
-      {
-        print_section (stdout, i);
-        puts ("\nRun safeguard add FILE --list for the events that you can add next.\n"
-              "Run safeguard help COMMAND for options and examples.");
-        return TRUE;
-      }
 
-  return FALSE;
+  const Entry *subject = find_subject (name->str);
+
+  if (subject == NULL)
+    return FALSE;
+  print_section (stdout, (guint)(subject - entries));
+  puts ("\nRun safeguard add FILE --list for the events that you can add next.\n"
+        "Run safeguard help COMMAND for options and examples.");
+
+  return TRUE;
 }

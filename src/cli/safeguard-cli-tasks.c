@@ -263,7 +263,8 @@ safeguard_cli_implies_own_event (JsonObject *answer, JsonObject *task, char **wo
 
   for (; *words != NULL && strchr (*words, '=') != NULL; words++)
     {
-      g_autofree char *name = g_strndup (*words, strcspn (*words, ":="));
+      g_autofree char *typed = g_strndup (*words, strcspn (*words, ":="));
+      const char *name = g_str_equal (typed, "pounds") ? "pence" : typed;
       guint n = 0;
 
       /* Any outcome can have a reason, and the task already gives its subject. */
@@ -280,6 +281,13 @@ safeguard_cli_implies_own_event (JsonObject *answer, JsonObject *task, char **wo
   return FALSE;
 }
 
+gboolean
+safeguard_cli_gives_field (JsonObject *fields, const char *name)
+{
+  return json_object_has_member (fields, name)
+         || (g_str_equal (name, "pence") && json_object_has_member (fields, "pounds"));
+}
+
 void
 safeguard_cli_change_add_task (JsonObject *self, JsonObject *task, JsonObject *schema)
 {
@@ -288,7 +296,7 @@ safeguard_cli_change_add_task (JsonObject *self, JsonObject *task, JsonObject *s
   g_autoptr (GList) names = own != NULL ? json_object_get_members (own) : NULL;
 
   for (const GList *name = names; name != NULL; name = name->next)
-    if (!json_object_has_member (fields, name->data))
+    if (!safeguard_cli_gives_field (fields, name->data))
       json_object_set_member (fields, name->data, json_object_dup_member (own, name->data));
   for (guint i = 0; i < safeguard_json_length (schema, "required"); i++)
     {
@@ -298,7 +306,7 @@ safeguard_cli_change_add_task (JsonObject *self, JsonObject *task, JsonObject *s
           = safeguard_json_object (safeguard_json_object (schema, "properties"), name);
 
       if (field != NULL && json_object_has_member (field, "default")
-          && !json_object_has_member (fields, name))
+          && !safeguard_cli_gives_field (fields, name))
         json_object_set_member (fields, name, json_object_dup_member (field, "default"));
     }
 }

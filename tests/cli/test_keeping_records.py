@@ -282,7 +282,7 @@ class Numbers(RecordTest):
         self.new('fund', 'received from=health pence=£1,250.50', 'received from=police pence=£12')
         for amount in ('£', '£1.005', '£12 DR'):
             self.assert_refused(('add', 'r.json', 'received', 'from=health', f'pence={amount}'), 'wrong-type')
-        self.assert_refused(('add', 'r.json', 'received', 'from=health', 'pence=12.50'), 'wrong-type', 'their sign')
+        self.assert_refused(('add', 'r.json', 'received', 'from=health', 'pence=12.50'), 'wrong-type', "'pounds'")
         self.assertEqual([event['pence'] for event in self.events()], [125050, 1200])
 
 
@@ -391,6 +391,41 @@ class Changes(RecordTest):
         self.assertNotEqual(self.events()[0]['at'], '2026-01-05')
 
 
+class Words(RecordTest):
+    def test_bare_words_get_the_entry_and_are_not_stored(self):
+        self.new('incident')
+        for words, entry in (('child died', 'facts child-died=yes'), ('notification sent', 'FILE notification-sent'),
+                             ('panel told', 'notification-sent'), ('note Zebedee fell', 'text=TEXT'),
+                             ('facts neglect', 'neglect=yes/no'), ('Zebedee fell', 'note text=TEXT')):
+            with self.subTest(words):
+                status, _, said = self.run_command('add', 'r.json', *words.split())
+                self.assertEqual(status, 2)
+                self.assertIn(entry, said)
+                self.assertNotIn('zebedee', said.lower())
+        self.assertRegex(self.run_command('add', 'r.json', 'not', 'breathing')[1], '^!!! ')
+        self.assertEqual(self.events(), [])
+
+    def test_a_subject_gets_its_kind_of_record(self):
+        for words, kind in (('new rapid-review', 'incident'), ('new escalation x.json --area leeds', 'dispute'),
+                            ('thresholds', 'concern'), ('rapid review', 'incident'), ('funding', 'fund')):
+            with self.subTest(words):
+                status, _, said = self.run_command(*words.split())
+                self.assertNotEqual(status, 0)
+                self.assertIn(f'safeguard new {kind} ', said)
+
+    def test_a_task_takes_pounds(self):
+        self.new('fund', 'pledged from=police pounds=100', 'due from=police at=yesterday')
+        self.add('1 pounds=19.99')
+        self.assertEqual([(event['type'], event['pence']) for event in self.events()[2:]], [('received', 1999)])
+
+    def test_the_entries_in_the_readme_work(self):
+        rows = re.findall(r'\| `([a-z]+)` \| `([^`]+)` \|$', (ROOT / 'README.md').read_text(encoding='utf-8'), re.M)
+        self.assertCountEqual([kind for kind, _ in rows], KINDS)
+        for kind, entry in rows:
+            self.text('new', kind, f'{kind}.json', '--area', 'leeds')
+            self.text('add', f'{kind}.json', *shlex.split(entry))
+
+
 class Terminal(RecordTest):
     def start(self):
         return typist.Typist(self, [PROGRAM, 'add', 'r.json'], self.folder)
@@ -420,6 +455,35 @@ class Terminal(RecordTest):
         self.assertIn('999', user.type('y'))
         user.press(b'\x04')
         self.assertEqual((user.status(), self.events()), (1, []))
+
+    def fill_in(self, step, answers):
+        """Returns the name of each question. Those that `answers` does not list are not known."""
+        user, asked = self.start(), []
+        user.type(step)
+        while user.said.endswith('] '):
+            asked.append(user.said.splitlines()[-1].split(' [')[0])
+            replies = answers.get(asked[-1])
+            reply = replies.pop(0) if replies else ''
+            user.type(user.number_of(reply) if asked[-1] == 'signs' and reply else reply)
+        self.assertEqual(user.status(), 0)
+        return asked
+
+    def test_signs_of_harm_lead_to_which_harm(self):
+        self.new('concern')
+        asked = self.fill_in('1', {'immediate-danger': ['no'], 'signs-of-harm': ['yse', 'yes'],
+                                   'signs': ['signs of sexual abuse']})
+        self.assertEqual(asked[:6],
+                         ['at', 'immediate-danger', 'record-keeper', 'signs-of-harm', 'signs-of-harm', 'signs'])
+        self.assertNotIn('bullying', asked)
+        self.assertEqual([(event['signs-of-harm'], event['sexual-abuse']) for event in self.events()], [('yes', 'yes')])
+
+    def test_an_incidents_facts_start_with_the_death_and_can_include_any_other(self):
+        self.new('incident')
+        asked = self.fill_in('facts', {'child-died': ['yes'], 'Another fact': ['qqqq', 'neglect'], 'neglect': ['yes']})
+        self.assertIn('child-died', asked[:4])
+        self.assertIn('immediate-danger', asked)
+        self.assertNotIn('child-seriously-harmed', asked)
+        self.assertEqual([(event['child-died'], event['neglect']) for event in self.events()], [('yes', 'yes')])
 
     def test_a_script_is_not_asked(self):
         self.new('risk')

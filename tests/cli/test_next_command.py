@@ -75,9 +75,9 @@ class NextCommand(CommandTest):
 
     def test_another_name_for_the_amount_suggests_pounds(self):
         self.start('fund')
-        for field in 'amount', 'pounds':
-            self.assertIn('pence=£20,000', self.error('add', 'r.json', 'received', 'from=police', f'{field}=20000'))
-        self.assertIn('pence=£20,000', self.text('help', 'add'))
+        for field in 'amount', 'total':
+            self.assertIn('pounds=NUMBER', self.error('add', 'r.json', 'received', 'from=police', f'{field}=20000'))
+        self.assertIn('pounds=20000', self.text('help', 'add'))
         self.assertEqual(self.events(), [])
         self.assertNotIn('pence', self.error('add', 'r.json', 'contributions-discussed', 'amount=5'))
 

@@ -1,0 +1,103 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-cli-bare-words-private.h"
+
+#include <string.h>
+
+#include "safeguard-cli-change-private.h"
+
+#define HOW_TO_WRITE "Write NAME=VALUE, with quotes around spaces, as in text='He is often hungry'."
+
+/* The arguments from @position until the next field, joined with spaces. (transfer full) */
+static char *
+join_words (SafeguardCommand *command, guint position)
+{
+  g_autoptr (GString) words = g_string_new (command->rest[position]);
+
+  for (char **word = command->rest + position + 1; *word != NULL && strchr (*word, '=') == NULL;
+       word++)
+    g_string_append_printf (words, " %s", *word);
+
+  return g_utf8_make_valid (words->str, -1);
+}
+
+/* The error that the library would give for @type with the fields of @change, or NULL. The record
+ * is not saved. (transfer full) */
+static JsonObject *
+try_entry (SafeguardCommand *command, JsonObject *change, const char *type)
+{
+  json_object_set_string_member (change, "type", type);
+
+  g_autoptr (JsonObject) answer = safeguard_cli_send_file (command, "record-add", change);
+  JsonObject *error = safeguard_json_object (answer, "error");
+
+  return error != NULL ? json_object_ref (error) : NULL;
+}
+
+static void
+print_error (JsonObject *error, const char *message)
+{
+  g_autofree char *first = g_strconcat ("safeguard add: ", message, NULL);
+  SafeguardPage page;
+
+  json_object_set_string_member (error, "message", first);
+  json_object_remove_member (error, "at");
+  json_object_remove_member (error, "source");
+  json_object_remove_member (error, "code");
+  safeguard_page_open (&page, stderr);
+  safeguard_cli_print_issue (error, &page);
+  safeguard_page_close (&page, stderr);
+}
+
+/* @words name an event whose form is @schema. */
+static void
+offer_hyphens (SafeguardCommand *command, char *words, JsonObject *schema)
+{
+  g_autofree char *type = g_strdelimit (g_ascii_strdown (g_strstrip (words), -1), " ", '-');
+
+  safeguard_command_misuse (command,
+                            "the name of an event is one word, with hyphens\n"
+                            "Use 'safeguard add FILE %s' if it says what happened (%s).",
+                            type, safeguard_json_text (schema, "title"));
+}
+
+static gboolean
+is_unknown_event (JsonObject *error)
+{
+  return g_strcmp0 (safeguard_json_text (error, "code"), "unknown-event") == 0;
+}
+
+void
+safeguard_cli_reject_bare_words (SafeguardCommand *command, JsonObject *change, guint position)
+{
+  g_autofree char *type = g_utf8_make_valid (safeguard_json_text (change, "type"), -1);
+  g_autofree char *whole = position <= 2 ? join_words (command, 1) : g_strdup (type);
+  g_autoptr (JsonObject) as_whole = safeguard_cli_describe (command, whole);
+  g_autoptr (JsonObject) as_typed = safeguard_cli_describe (command, type);
+
+  if (position <= 2 && json_object_has_member (as_whole, "schema"))
+    {
+      offer_hyphens (command, whole, safeguard_json_object (as_whole, "schema"));
+      return;
+    }
+
+  /* The library rejects this name, and lists the fields that are most like the words. */
+  g_autofree char *words = join_words (command, position);
+  gboolean has_type = json_object_has_member (as_typed, "schema");
+
+  if (has_type)
+    {
+      json_object_set_object_member (change, "fields", json_object_new ());
+      safeguard_cli_change_set (change, command, NULL, "?", words);
+    }
+
+  g_autoptr (JsonObject) error = try_entry (command, change, has_type ? type : whole);
+  g_autofree char *no_name = g_strdup_printf ("field %u has no name. " HOW_TO_WRITE, position - 1);
+
+  if (has_type && error != NULL)
+    print_error (error, no_name);
+  else if (is_unknown_event (error))
+    print_error (error, "those words are not the name of an event");
+  else
+    safeguard_command_misuse (command, "field %u has no name\n" HOW_TO_WRITE,
+                              MAX (position - 1, 1));
+}
