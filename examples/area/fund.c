@@ -24,7 +24,7 @@ run (GError **error)
   g_autoptr (SafeguardAreaRecord) record = NULL;
   g_autoptr (SafeguardResult) result = NULL;
   const char *partners[] = {"local-authority", "health", "police"};
-  const char *pence[] = {"12000000", "6000000", "2000000"};
+  const char *pounds[] = {"120000", "60000", "20000"};
 
   if (!(catalogue = safeguard_catalogue_new_installed (packs, NULL, error))
       || !(area = safeguard_area_open_full ("leeds", catalogue, NULL, error))
@@ -33,13 +33,13 @@ run (GError **error)
 
   for (gsize i = 0; i < G_N_ELEMENTS (partners); i++)
     if (!safeguard_area_record_add (record, SAFEGUARD_FUND_EVENT_RECEIVED,
-                                    SAFEGUARD_FIELDS ("from", partners[i], "pence", pence[i]),
+                                    SAFEGUARD_FIELDS ("from", partners[i], "pounds", pounds[i]),
                                     error))
       return FALSE;
 
   if (!safeguard_area_record_add (
           record, SAFEGUARD_FUND_EVENT_SPENT,
-          SAFEGUARD_FIELDS ("heading", "partnership-work", "pence", "4500000"), error))
+          SAFEGUARD_FIELDS ("heading", "partnership-work", "pounds", "45000"), error))
     return FALSE;
 
   if (!(result = safeguard_area_record_evaluate (record, NULL, NULL, error)))

@@ -3,9 +3,9 @@
 from safeguard import Area
 
 fund = Area.open("leeds", packs=["ours.yaml"]).create("fund")
-for partner, pence in [("local-authority", 12000000), ("health", 6000000), ("police", 2000000)]:
-    fund.add("received", from_=partner, pence=pence)
-fund.add("spent", heading="partnership-work", pence=4500000)
+for partner, pounds in [("local-authority", 120000), ("health", 60000), ("police", 20000)]:
+    fund.add("received", from_=partner, pounds=pounds)
+fund.add("spent", heading="partnership-work", pounds=45000)
 statement = fund.evaluate().fund
 assert statement  # only a fund has this part
 for line in statement.income + statement.expenditure:
