@@ -8,6 +8,7 @@ safeguard_casework_resume_task (SafeguardCasework *self, SafeguardCaseTask *task
   if (task->is_dropped)
     g_queue_unlink (&task->queue->dropped, &task->link);
   g_queue_push_tail_link (&task->queue->tasks, &task->link);
+  self->n_resumed++;
   task->ended_by = NULL;
   task->is_dropped = task->is_drifting = FALSE;
   if (task->report == NULL || !task->step->is_response)

@@ -22,8 +22,8 @@ void safeguard_concern_check_routine (SafeguardConcernFile *file, SafeguardConce
 guint safeguard_concern_skip_unaffected (SafeguardConcernFile *file,
                                          const SafeguardConcernEntry *entry,
                                          guint fact);
-/* Makes routine forms look at @worry again. Call it whenever a worry is added or changes. */
-void safeguard_worry_note_change (SafeguardConcernFile *file, const SafeguardWorry *worry);
+/* Makes later answers look at @worry again. Call it whenever a worry is added or changes. */
+void safeguard_worry_note_change (SafeguardConcernFile *file, SafeguardWorry *worry);
 /* Remembers that @entry's "no" to @fact did not count for @worry, unless it is on a routine form or
  * comes with a report of its own. */
 void safeguard_worry_note_unused_answer (const SafeguardConcernFile *file,
