@@ -240,7 +240,7 @@ save_to_held (SafeguardAreaRecord *self, SafeguardHeldFile *file, const char *pa
  *
  * Saves the record to a file, completely or not at all. It waits for any other program that is
  * saving to the file, including the command. It gives up after ten seconds in which the file has
- * not changed. Only you can read a new file. Everyone keeps their access to an existing file, and a
+ * not changed. Only you can read a new file. An existing file keeps its permissions, and a
  * symbolic link is followed.
  *
  * On a local disk, it never loses another writer's entry, and never restores erased text. So it

@@ -4,7 +4,7 @@
 
 #include <glib/gstdio.h>
 
-/* Everyone who could read or write @target, whose state is @old, can do the same with the open
- * @file. Its owner and its group are kept if possible. Returns FALSE if a group would lose or gain
- * access. */
+/* Gives the open @file the access of @target, whose state is @old. Its owner and its group are kept
+ * if possible. Otherwise the rules are in doc/reference/outputs.md. Returns FALSE if a group would
+ * lose or gain access. */
 gboolean safeguard_permissions_copy (const char *target, const GStatBuf *old, int file);
