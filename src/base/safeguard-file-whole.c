@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "safeguard-drive-private.h"
 #include "safeguard-file-private.h"
 #include "safeguard-file-wait-private.h"
 #include "safeguard-issue-remedy-private.h"
@@ -31,13 +32,18 @@
 /* A reader waits less than a writer, because a list may have many files to read. */
 #define READ_WAIT_SECONDS 2
 
+/* Leaves @number in errno. */
 static GBytes *
 fail (const char *path, int number, GError **error)
 {
   g_autoptr (GError) cause
       = g_error_new_literal (G_IO_ERROR, (int)g_io_error_from_errno (number), g_strerror (number));
 
-  return safeguard_file_fail (path, cause, error);
+  safeguard_file_fail (path, cause, error);
+  g_clear_error (&cause);
+  errno = number;
+
+  return NULL;
 }
 
 int
@@ -229,19 +235,50 @@ safeguard_descriptor_read_whole (
   return NULL;
 }
 
-GBytes *
-safeguard_file_read_whole (const char *path, gsize most, GBytes **ends, GError **error)
+/* If the file is unreadable, errno says why. */
+static GBytes *
+open_and_read (const char *path, gsize most, GBytes **ends, GError **error)
 {
-  safeguard_file_note_input (path);
-
   int file = safeguard_descriptor_open (path, error);
 
   if (file < 0)
     return NULL;
 
   GBytes *bytes = safeguard_descriptor_read_whole (path, file, most, ends, error);
+  int cause = errno;
 
   close (file);
+  errno = cause;
 
   return bytes;
+}
+
+GBytes *
+safeguard_file_read_whole (const char *path, gsize most, GBytes **ends, GError **error)
+{
+  safeguard_file_note_input (path);
+#ifdef G_OS_WIN32
+  return open_and_read (path, most, ends, error);
+#else
+  SafeguardFileWait wait = {.path = path};
+  GError *failure = NULL;
+  gboolean may_be_saving;
+
+  safeguard_drive_refresh (path);
+  do
+    {
+      g_clear_error (&failure);
+
+      GBytes *bytes = open_and_read (path, most, ends, &failure);
+
+      if (bytes != NULL)
+        return bytes;
+      may_be_saving = failure->code == SAFEGUARD_ERROR_FILE_UNREADABLE
+                      && safeguard_drive_may_be_saving (path, errno);
+    }
+  while (may_be_saving && safeguard_file_wait (&wait, READ_WAIT_SECONDS));
+  g_propagate_error (error, failure);
+
+  return NULL;
+#endif
 }
