@@ -13,6 +13,10 @@ void safeguard_diary_list_entries (char *record,
                                    GHashTable *owner_cache,
                                    GPtrArray *open,
                                    GPtrArray *ended);
+/* Notes what would be recorded to complete @item, such as a payment from the police for one year.
+ * A task that starts again has another id, but the same entry completes it. */
+void safeguard_diary_entry_identify_task (SafeguardDiaryEntry *self,
+                                          const SafeguardItemParts *item);
 /* Sets is_still_open on each of a result's @ended entries, by whether @open has its task. */
 void safeguard_diary_mark_open_tasks (const GPtrArray *open, GPtrArray *ended);
 /* The same for the entries that only an earlier revision has, which are those from @start on. */

@@ -10,8 +10,16 @@ typedef struct
   GHashTable *items;      /* a set of checklist ids */
   GHashTable *timescales; /* a set of clocks, in which those for the same task are equal */
   GHashTable *events;     /* a set of the types of event that complete them */
-  GHashTable *names;      /* a set of the names of their timescales or steps */
+  GHashTable *tasks;      /* from each task to one of its entries */
 } OpenTasks;
+
+void
+safeguard_diary_entry_identify_task (SafeguardDiaryEntry *self, const SafeguardItemParts *item)
+{
+  if (item->act != NULL)
+    self->task = g_strjoin ("\n", item->act, item->subject != NULL ? item->subject : "",
+                            item->detail, NULL);
+}
 
 static guint
 hash_clock (gconstpointer data)
@@ -30,20 +38,6 @@ is_same_task (gconstpointer a, gconstpointer b)
   return g_str_equal (one->rule->id, other->rule->id) && g_strcmp0 (one->name, other->name) == 0;
 }
 
-/* The name that a calendar event for the task has, or would have if the task had a date. */
-static const char *
-get_task_name (SafeguardDiaryEntry *entry)
-{
-  const SafeguardDiaryEntry *dated = safeguard_diary_entry_get_event (entry);
-
-  if (dated != NULL)
-    return safeguard_clock_get_name (dated->clock);
-  if (entry->calendar != NULL && entry->calendar->item_name != NULL)
-    return entry->calendar->item_name;
-
-  return safeguard_clock_get_name (entry->clock);
-}
-
 static void
 add_task (const OpenTasks *self, SafeguardDiaryEntry *entry)
 {
@@ -54,8 +48,9 @@ add_task (const OpenTasks *self, SafeguardDiaryEntry *entry)
     g_hash_table_add (self->items, (gpointer)item);
   if (event != NULL && entry->clock->name == NULL)
     g_hash_table_add (self->events, (gpointer)event);
+  if (entry->task != NULL)
+    g_hash_table_insert (self->tasks, entry->task, entry);
   g_hash_table_add (self->timescales, entry->clock);
-  g_hash_table_add (self->names, (gpointer)get_task_name (entry));
 }
 
 static guint
@@ -82,8 +77,12 @@ has_other_timescale (const OpenTasks *self, const SafeguardDiaryEntry *entry)
   /* Many tasks that have no timescale in the packs share one event, such as all agreed actions. */
   gboolean is_from_pack
       = safeguard_timescales_find (clock->circumstances->set, clock->rule->id, NULL) != NULL;
+  gboolean is_for_one_partner = clock->name != NULL;
 
-  return is_from_pack && event != NULL && g_hash_table_contains (self->events, event);
+  if (!is_from_pack || is_for_one_partner)
+    return FALSE;
+
+  return event != NULL && g_hash_table_contains (self->events, event);
 }
 
 static gboolean
@@ -97,12 +96,22 @@ is_open (const OpenTasks *self, const SafeguardDiaryEntry *entry, gboolean is_cu
     return TRUE;
   if (entry->done.day != 0)
     return FALSE;
-  /* An item's id has the event that started it, so a task that starts again has another id. */
-  if (g_hash_table_contains (self->names, safeguard_clock_get_name (entry->clock)))
-    return TRUE;
+
+  gboolean has_same_timescale = g_hash_table_contains (self->timescales, entry->clock);
+
+  if (entry->task == NULL)
+    return has_same_timescale || (is_current && has_other_timescale (self, entry));
+
+  const SafeguardDiaryEntry *open = g_hash_table_lookup (self->tasks, entry->task);
+
+  if (open == NULL)
+    return FALSE;
 
   /* An earlier revision may have been at another stage, which the same event would complete. */
-  return is_current && has_other_timescale (self, entry);
+  gboolean has_changed_timescale
+      = !has_same_timescale && !entry->has_no_timescale && !open->has_no_timescale;
+
+  return is_current || !has_changed_timescale;
 }
 
 static void
@@ -114,16 +123,16 @@ mark (const GPtrArray *open, GPtrArray *cancelled, guint start, gboolean is_curr
   g_autoptr (GHashTable) items = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr (GHashTable) timescales = g_hash_table_new (hash_clock, is_same_task);
   g_autoptr (GHashTable) events = g_hash_table_new (g_str_hash, g_str_equal);
-  g_autoptr (GHashTable) names = g_hash_table_new (g_str_hash, g_str_equal);
-  const OpenTasks tasks = {items, timescales, events, names};
+  g_autoptr (GHashTable) tasks = g_hash_table_new (g_str_hash, g_str_equal);
+  const OpenTasks self = {items, timescales, events, tasks};
 
   for (guint i = 0; i < open->len; i++)
-    add_task (&tasks, open->pdata[i]);
+    add_task (&self, open->pdata[i]);
   for (guint i = start; i < cancelled->len; i++)
     {
       SafeguardDiaryEntry *entry = cancelled->pdata[i];
 
-      entry->is_still_open = is_open (&tasks, entry, is_current) != FALSE;
+      entry->is_still_open = is_open (&self, entry, is_current) != FALSE;
     }
 }
 

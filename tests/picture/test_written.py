@@ -136,6 +136,14 @@ class WrittenTest(unittest.TestCase):
                          ['Full report to the Panel and the Secretary of State (record r)', 'Replaced'])
         self.assertIn('No longer due', [title for day, title in titles if day < '20260918'])
 
+    def test_next_years_task_does_not_replace_this_years(self):
+        """Nobody agreed the contributions for 2026-27, and those for 2028-29 have been proposed."""
+        fund = self.stored('fund', ('received', '2025-05-01', {'from': 'police', 'pence': 100000}),
+                           ('budget-proposed', '2027-12-01', {'year': '2028-29', 'pence': 200000}))
+        calendar = self.ask('diary', fund, '--at', '2027-12-20', '--ics').replace('\r\n ', '')
+        titles = dict(re.findall(r'DTSTART;VALUE=DATE:(\d+)\r\n.*?SUMMARY:([^:\r]+)', calendar, flags=re.S))
+        self.assertEqual((titles['20260331'], titles['20280331']), ('No longer due', 'Suggested'))
+
     def test_attendance(self):
         picture = self.draw('attendance', '-p', 'stockport', '--on', '2012-04-02', FILES / 'meetings.json')
         self.assertIn('27 of 31 members can no longer reach the minimum', picture.findtext(f'{SVG}title'))
