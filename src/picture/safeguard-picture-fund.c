@@ -201,8 +201,23 @@ say_carried (SafeguardFundRuling *self)
              : NULL;
 }
 
+/* A fund with no checklist shows the timescales of its contributions instead. */
+static void
+add_steps (SafeguardSvg *svg, SafeguardRuling *ruling, SafeguardResult *result)
+{
+  g_autoptr (GListModel) clocks = safeguard_ruling_get_clocks (ruling);
+  g_auto (SafeguardTimeline) timeline;
+
+  safeguard_timeline_init (&timeline, &ruling->at);
+  if (result != NULL)
+    safeguard_timeline_add_checklist (&timeline, result);
+  else
+    safeguard_timeline_add_clocks (&timeline, clocks, "Timescales");
+  safeguard_timeline_draw (&timeline, svg);
+}
+
 char *
-safeguard_picture_of_fund (SafeguardRuling *ruling)
+safeguard_picture_of_fund (SafeguardRuling *ruling, SafeguardResult *result)
 {
   static const char *const words[SAFEGUARD_N_MARKS] = {
       [SAFEGUARD_MARK_FULL] = "income or spending, by quarter",
@@ -223,8 +238,7 @@ safeguard_picture_of_fund (SafeguardRuling *ruling)
   add_lines (svg, "Income", income, FALSE, &scale);
   add_lines (svg, "Spending", spent, TRUE, &scale);
   safeguard_svg_add_key (svg, words);
-  /* Contributions that have a due date. */
-  safeguard_picture_add_clocks (svg, ruling);
+  add_steps (svg, ruling, result);
 
   return safeguard_picture_end (svg, ruling);
 }

@@ -30,7 +30,7 @@ char *safeguard_picture_say_limit (SafeguardClock *clock);
 
 /* --- the pictures; each adds its rows */
 
-void safeguard_picture_add_clocks (SafeguardSvg *svg, SafeguardRuling *ruling);
 void safeguard_picture_add_ladder (SafeguardSvg *svg, SafeguardRuling *ruling);
 char *safeguard_picture_of_attendance (SafeguardRuling *ruling);
-char *safeguard_picture_of_fund (SafeguardRuling *ruling);
+/* @result is the stored record's result that @ruling is part of, or NULL. */
+char *safeguard_picture_of_fund (SafeguardRuling *ruling, SafeguardResult *result);

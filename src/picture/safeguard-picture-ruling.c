@@ -212,15 +212,16 @@ draw_checklist (SafeguardResult *result)
 char *
 safeguard_answer_draw_part (SafeguardRuling *answer, SafeguardRuling *part)
 {
+  SafeguardResult *result = SAFEGUARD_IS_RESULT (part) ? SAFEGUARD_RESULT (part) : NULL;
+
   if (SAFEGUARD_IS_FUND_RULING (part->lead))
-    return safeguard_picture_of_fund (part->lead);
+    return safeguard_picture_of_fund (part->lead, result);
   if (SAFEGUARD_IS_FUND_RULING (part))
-    return safeguard_picture_of_fund (part);
+    return safeguard_picture_of_fund (part, NULL);
   if (SAFEGUARD_IS_ATTENDANCE_RULING (part))
     return safeguard_picture_of_attendance (part);
 
-  return SAFEGUARD_IS_RESULT (part) ? draw_checklist (SAFEGUARD_RESULT (part))
-                                    : draw_clocks (answer, part);
+  return result != NULL ? draw_checklist (result) : draw_clocks (answer, part);
 }
 
 /**

@@ -15,8 +15,9 @@ from invariants import Faults, SKIPPED, invariant, without_numbers
 
 SVG = '{http://www.w3.org/2000/svg}'
 REQUESTS = {'concern': 'journey', 'incident': 'incident', 'dispute': 'dispute', 'process': 'workstream',
-            'audit': 'audit', 'partnership': 'partnership'}
+            'audit': 'audit', 'partnership': 'partnership', 'fund': 'fund-statement'}
 DATE = r'\w{3} (\d+ \w{3} \d{4})'
+FIRST_ROWS = {'dispute': r'\d+\. ', 'fund': '.*: .?£'}
 MAX_ROWS = 40
 
 
@@ -50,6 +51,14 @@ def check_step(says: str, done: Optional[date], due: Optional[date], is_suggeste
         yield 'a suggestion is shown as a deadline', says
 
 
+def check_heading(picture: ElementTree.Element, summary: Json) -> Faults:
+    if not picture.findtext(f'{SVG}title', '').endswith(summary['headline']):
+        yield 'headline', summary['headline']
+    step = picture.findtext(f'{SVG}desc', '').partition('Next step: ')[2]
+    if not step.startswith(summary['steps'][0]['do']) if summary['steps'] else step:
+        yield 'next step', step
+
+
 @invariant(*REQUESTS)
 def the_picture_matches_the_checklist(history: History) -> Faults:
     items = [item for item in history.result.checklist
@@ -65,18 +74,15 @@ def the_picture_matches_the_checklist(history: History) -> Faults:
         yield SKIPPED
         return
     picture, summary = ElementTree.fromstring(answer['svg']), answer['summary']
-    if not picture.findtext(f'{SVG}title', '').endswith(summary['headline']):
-        yield 'headline', summary['headline']
-    step = picture.findtext(f'{SVG}desc', '').partition('Next step: ')[2]
-    if not step.startswith(summary['steps'][0]['do']) if summary['steps'] else step:
-        yield 'next step', step
     rows = list(read_rows(picture))
-    # A dispute's stages come first.
-    n_stages = len(rows) - len(items) if history.kind == 'dispute' else 0
-    if len(rows) - n_stages != len(items) or not all(re.match(r'\d+\. ', row) for row in rows[:n_stages]):
+    # A dispute's stages and a fund's amounts come first.
+    n_first = len(rows) - len(items) if history.kind in FIRST_ROWS else 0
+    if history.kind != 'fund':
+        yield from check_heading(picture, summary)
+    if len(rows) - n_first != len(items) or not all(re.match(FIRST_ROWS[history.kind], row) for row in rows[:n_first]):
         yield 'rows', f'{rows} for {[item.id for item in items]}'
         return
-    for row, item in zip(rows[n_stages:], sorted(items, key=lambda item: not item.due)):
+    for row, item in zip(rows[n_first:], sorted(items, key=lambda item: not item.due)):
         says = row.removeprefix(f'{item.name}: ')
         drawn = (read_state(says), find_date('^done on ', says),
                  find_date('(?:by|was|date,|expire.|not before) ', says) if item.due else None)
