@@ -71,13 +71,6 @@ comes_back (const SafeguardTimescaleRule *rule)
   return rule->repeats.kind != SAFEGUARD_REPEATS_NEVER;
 }
 
-/* A one-off duty with a known date is not the first round of a recurring one. */
-static gboolean
-is_first_round (const SafeguardTimescaleRule *once)
-{
-  return !comes_back (once) && find_firmness (once) == 0;
-}
-
 static gboolean
 is_same_duty (const SafeguardTimescaleRule *a, const SafeguardTimescaleRule *b, const char *event)
 {
@@ -89,7 +82,7 @@ is_same_duty (const SafeguardTimescaleRule *a, const SafeguardTimescaleRule *b, 
   for (guint i = 0; a->met_by[i] != NULL; i++)
     shared = shared || g_strv_contains ((const char *const *)b->met_by, a->met_by[i]);
 
-  return shared && (comes_back (a) == comes_back (b) || is_first_round (a) || is_first_round (b));
+  return shared && comes_back (a) == comes_back (b);
 }
 
 static void
@@ -125,17 +118,16 @@ take_sources (SafeguardTimescaleRule *rule, const SafeguardTimescaleRule *other)
   rule->verified = safeguard_timescale_rule_all_verified (rule->citations);
 }
 
-/* Merges two rules for one duty. A recurring rule replaces a one-off one. Otherwise the name comes
- * from the higher layer, and the date from the firmer source. */
+/* Merges two rules for one duty. The name comes from the higher layer, and the date from the firmer
+ * source. */
 static void
 join (SafeguardTimescaleRule *first, SafeguardTimescaleRule *second)
 {
-  gboolean second_stays = comes_back (first) != comes_back (second) ? comes_back (second)
-                                                                    : second->layer > first->layer;
+  gboolean second_stays = second->layer > first->layer;
   SafeguardTimescaleRule *stays = second_stays ? second : first;
   SafeguardTimescaleRule *goes = second_stays ? first : second;
 
-  if (find_firmness (goes) > find_firmness (stays) && comes_back (goes) == comes_back (stays))
+  if (find_firmness (goes) > find_firmness (stays))
     take_terms (stays, goes);
   take_sources (stays, goes);
   if (stays->overridden == NULL && goes->layer < stays->layer)

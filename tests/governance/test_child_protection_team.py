@@ -24,7 +24,9 @@ class TeamTest(unittest.TestCase):
     def test_the_duty_starts_on_1_april_2027_in_every_area(self):
         for area in ('leeds', 'rutland', 'stockport', 'salford'):
             with self.subTest(area):
-                self.assertIsNone(find(partnership('2027-03-31', area)))
+                self.assertIsNone(find(partnership('2026-11-03', area)))
+                item = find(partnership('2027-03-31', area))
+                self.assertEqual((item.state, item.due), ('later', datetime.date(2027, 4, 1)))
                 item = find(partnership('2027-04-01', area))
                 self.assertEqual((item.state, item.act), ('due', STEP))
                 self.assertEqual([citation.section for citation in item.citations], ['section 3'])

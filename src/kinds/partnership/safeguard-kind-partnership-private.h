@@ -3,6 +3,7 @@
 
 #include "safeguard-listing-private.h"
 #include "safeguard-plan-private.h"
+#include "safeguard-team-duty-private.h"
 
 #define SAFEGUARD_EVENT_DUTY_DONE "duty-done"
 
@@ -62,9 +63,8 @@ void safeguard_new_leads_propose (SafeguardPlan *plan,
 
 /* --- the multi-agency child protection team */
 
-#define SAFEGUARD_EVENT_TEAM_ESTABLISHED "team-established"
-
-void safeguard_team_propose (SafeguardPlan *plan, const SafeguardGovernance *governance);
+SafeguardChecklistItem *safeguard_team_propose (SafeguardPlan *plan,
+                                                const SafeguardTimescaleRule *duty);
 
 /* --- the registers that packs keep */
 

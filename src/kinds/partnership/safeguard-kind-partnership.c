@@ -608,7 +608,6 @@ propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan
   safeguard_new_leads_propose (plan, peek_partnership (result), start);
   check_separate_posts (plan, context->at.day);
   safeguard_post_tests_propose (plan, peek_partnership (result));
-  safeguard_team_propose (plan, peek_partnership (result)->governance);
   safeguard_duties_propose (plan);
   safeguard_duties_use_new_dates (plan);
 }
