@@ -10,6 +10,7 @@ struct _SafeguardCase
 
   SafeguardFacts *facts;
   SafeguardNotes *notes; /* NULL until there is a note or a rejection */
+  GPtrArray *note_texts; /* for converting the case to a record; or NULL */
 };
 
 struct _SafeguardCaseClass

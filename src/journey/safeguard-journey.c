@@ -96,6 +96,19 @@ safeguard_journey_accepts_event (SafeguardRecord *record, SafeguardEvent *event,
   return FALSE;
 }
 
+static SafeguardAnswer
+safeguard_journey_read_danger (SafeguardRecord *record, const char *text)
+{
+  const SafeguardStepEntry *entry = text != NULL ? safeguard_step_find (text) : NULL;
+
+  if (safeguard_step_is_danger (entry))
+    return SAFEGUARD_ANSWER_YES;
+  if (entry != NULL && entry->step == SAFEGUARD_STEP_DANGER_ENDED)
+    return SAFEGUARD_ANSWER_NO;
+
+  return SAFEGUARD_ANSWER_UNDETERMINED;
+}
+
 static void
 safeguard_journey_class_init (SafeguardJourneyClass *klass)
 {
@@ -104,6 +117,7 @@ safeguard_journey_class_init (SafeguardJourneyClass *klass)
   G_OBJECT_CLASS (klass)->finalize = safeguard_journey_finalize;
   record_class->copy_as_known = safeguard_journey_copy_as_known;
   record_class->accepts_event = safeguard_journey_accepts_event;
+  record_class->read_danger = safeguard_journey_read_danger;
 }
 
 static void

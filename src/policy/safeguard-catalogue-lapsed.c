@@ -19,7 +19,7 @@
 
 #define HINT_NATIONAL                                                                              \
   SAFEGUARD_HINT ("use-national-rules", "instead, set \"lapsed\": true in a request, or "          \
-                                        "call get_policy_or_lapsed() on the catalogue.")
+                                        "call Area.find_policy().")
 #define NATIONAL "england"
 
 /* Many real towns are a few letters away from a council, so only a likely typo gets a suggestion:
@@ -421,6 +421,9 @@ safeguard_catalogue_get_best (SafeguardCatalogue *self,
  *
  * Gets the policy for an area on a date. If the area has no arrangements in force,
  * [method@Catalogue.get_policy] fails, but this function falls back to other rules.
+ *
+ * It leaves out the model arrangements, so most councils get no levels of need, executive or pooled
+ * fund. To get all five subjects for any council, use [method@Area.find_policy].
  *
  * If the area's last edition has expired, the policy has that edition's local rules, with the
  * national duties and timescales in force on @on. Before the area's first edition, and for an

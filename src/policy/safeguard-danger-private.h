@@ -3,6 +3,7 @@
 
 #include "safeguard-catalogue-private.h"
 #include "safeguard-vocabulary-private.h"
+#include "safeguard-case-danger-private.h"
 
 /* Finds immediate danger in a record that may be invalid, so that an error can also say to call
  * 999. It searches facts, keys and events, but not notes. */
@@ -17,8 +18,6 @@ SafeguardVocabulary *safeguard_danger_collect_words (SafeguardCatalogue *catalog
 gboolean safeguard_danger_is_name (const SafeguardVocabulary *words, const char *text);
 /* Whether it is @word, allowing one typo. */
 gboolean safeguard_danger_is_word (const char *said, const char *word);
-/* Whether @text starts with a denial or a doubt, such as "no" or "not known". */
-gboolean safeguard_danger_is_denied (const char *text);
 /* Whether @key denies its values, as "absent" does. A single letter or digit is only an item's
  * number. */
 gboolean safeguard_danger_is_denial (const char *key);

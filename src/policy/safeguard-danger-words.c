@@ -62,24 +62,6 @@ safeguard_danger_is_name (const SafeguardVocabulary *words, const char *text)
 }
 
 gboolean
-safeguard_danger_is_denied (const char *text)
-{
-  static const char *const words[]
-      = {"0",   "absent",   "denied", "don",     "dont",      "excluded",     "f",       "false",
-         "n",   "na",       "never",  "nil",     "no",        "none",         "not",     "null",
-         "off", "rejected", "ruled",  "unclear", "undecided", "undetermined", "unknown", "unsure",
-         NULL};
-  gsize length = 0;
-
-  while (g_ascii_isalnum (text[length]))
-    length++;
-
-  g_autofree char *first = g_ascii_strdown (text, (gssize)length);
-
-  return g_strv_contains (words, first) || safeguard_nearly_alike (first, "absent");
-}
-
-gboolean
 safeguard_danger_is_denial (const char *key)
 {
   return key[0] != '\0' && key[1] != '\0' && safeguard_danger_is_denied (key);

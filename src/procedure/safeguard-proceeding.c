@@ -3,6 +3,7 @@
 
 #include <string.h>
 #include "safeguard-organisation-private.h"
+#include "safeguard-handle-events-private.h"
 
 #define MAX_PARTIES 200
 
@@ -100,11 +101,21 @@ safeguard_proceeding_accepts_event (SafeguardRecord *record, SafeguardEvent *eve
   return check_payload (self, event, rule, error);
 }
 
+static SafeguardAnswer
+safeguard_proceeding_read_danger (SafeguardRecord *record, const char *text)
+{
+  const SafeguardProcedure *procedure = SAFEGUARD_PROCEEDING (record)->procedure;
+
+  return procedure != NULL ? safeguard_procedure_read_danger (procedure, text)
+                           : SAFEGUARD_ANSWER_UNDETERMINED;
+}
+
 static void
 safeguard_proceeding_class_init (SafeguardProceedingClass *klass)
 {
   G_OBJECT_CLASS (klass)->finalize = safeguard_proceeding_finalize;
   ((SafeguardRecordClass *)klass)->accepts_event = safeguard_proceeding_accepts_event;
+  ((SafeguardRecordClass *)klass)->read_danger = safeguard_proceeding_read_danger;
 }
 
 static void
@@ -219,7 +230,7 @@ safeguard_proceeding_check_policy (SafeguardProceeding *self,
       "the record was created for the policy for %s (%s), not the policy for %s (%s)",
       safeguard_layers_get_area (own), safeguard_layers_get_edition (own),
       safeguard_layers_get_area (layers), safeguard_layers_get_edition (layers));
-  return FALSE;
+  return safeguard_record_fail (self, NULL, error);
 }
 
 void

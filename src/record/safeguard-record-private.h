@@ -14,6 +14,10 @@ struct _SafeguardRecord
   GPtrArray *events;         /* SafeguardEvent, in the order added */
   GHashTable *ids;           /* set of borrowed ids; NULL: none yet */
   gboolean accepts_any_name; /* of an organisation, as the records of an area do */
+
+  /* For safeguard_record_fail(), which reads each event only once. */
+  guint n_read_for_danger;
+  SafeguardMoment danger_reported; /* it has no day if those events show no danger */
 };
 
 /* Locks a record of any subclass. */
@@ -31,7 +35,14 @@ struct _SafeguardRecordClass
   gboolean (*accepts_event) (SafeguardRecord *self, SafeguardEvent *event, GError **error);
   /* Replaces all of safeguard_record_append(), and is called without the lock. May be NULL. */
   gboolean (*append) (SafeguardRecord *self, SafeguardEvent *event, GError **error);
+  /* Yes if the record's facts, together with @text, report immediate danger. No if @text is an
+   * event that ends it. @text is a type of event, a fact, a note or NULL. This may be NULL. */
+  SafeguardAnswer (*read_danger) (SafeguardRecord *self, const char *text);
 };
+
+/* Puts the advice to call 999 in @error, if @record or the input that it @rejected reports danger.
+ * That is a type of event, a fact, a note or NULL. Returns FALSE. */
+gboolean safeguard_record_fail (gpointer record, const char *rejected, GError **error);
 
 /* Appends @event without any check. The caller has the lock. */
 void safeguard_record_store (SafeguardRecord *self, SafeguardEvent *event);

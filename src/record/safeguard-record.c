@@ -99,11 +99,11 @@ safeguard_record_append (SafeguardRecord *self, SafeguardEvent *event, GError **
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_DUPLICATE_EVENT, NULL, NULL,
                            "the record already has an event with the id '%.80s'", id);
-      return FALSE;
+      return safeguard_record_fail (self, safeguard_event_get_event_type (event), error);
     }
 
   if (klass->accepts_event != NULL && !klass->accepts_event (self, event, error))
-    return FALSE;
+    return safeguard_record_fail (self, safeguard_event_get_event_type (event), error);
   add_event (self, event);
 
   return TRUE;
@@ -135,7 +135,8 @@ safeguard_record_append_event (SafeguardRecord *self,
 
   g_autoptr (SafeguardEvent) event = safeguard_event_new (type, when, error);
 
-  return event != NULL && safeguard_record_append (self, event, error);
+  return event != NULL ? safeguard_record_append (self, event, error)
+                       : safeguard_record_fail (self, type, error);
 }
 
 gboolean

@@ -27,6 +27,11 @@ struct _SafeguardRuling
   SafeguardRuling *baseline; /* the result of those facts alone; NULL if there is none */
   gboolean keeps_confirmed_headline; /* if a note only adds later steps */
 
+  /* These are set before it is shared. Each may be NULL. */
+  char *left_out; /* a notice about the due dates that a subject handle does not give */
+  SafeguardSummaryParts *checked_summary; /* a handle's, once a record has added to it */
+  SafeguardClock *borrowed_clock; /* another part's. It is listed, but no advice depends on it */
+
   /* A result that combines others has their findings, questions and gaps as its own. */
   GPtrArray *parts;      /* of SafeguardRuling; NULL if it combines none */
   SafeguardRuling *lead; /* the part whose summary and notes it uses; borrowed; or NULL */
@@ -98,6 +103,12 @@ void safeguard_ruling_set_up (SafeguardRuling *self, SafeguardLayers *layers, Sa
 gboolean safeguard_ruling_is_filled (gpointer ruling);
 /* Adds its answer, steps and notices to @parts, which must be newly initialised. */
 void safeguard_ruling_fill_summary (SafeguardRuling *self, SafeguardSummaryParts *parts);
+/* Writes its own summary, without the questions. @parts is not initialised. */
+void safeguard_ruling_write_summary (SafeguardRuling *self, SafeguardSummaryParts *parts);
+/* Before @self is shared: replaces its clocks, and drops each list that was made from them. */
+void safeguard_ruling_set_clocks (SafeguardRuling *self, GListModel *clocks);
+/* Its clocks, without `borrowed_clock`. (transfer full) */
+GListModel *safeguard_ruling_dup_own_clocks (SafeguardRuling *self);
 /* FALSE if it gives no yes or no. */
 gboolean safeguard_ruling_conclude (SafeguardRuling *self, SafeguardConclusion *out);
 /* @with_days: each clock explains its date day by day. */

@@ -3,6 +3,9 @@
 
 #include "safeguard-summary-private.h"
 
+/* The id of the notice that the checklist has overdue work which the summary leaves out. */
+#define SAFEGUARD_NOTICE_HIDDEN_OVERDUE "hidden-overdue"
+
 /* Where a summary shows a notice. */
 typedef struct
 {

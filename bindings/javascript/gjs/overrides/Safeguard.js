@@ -32,7 +32,7 @@
 /* exported _init */
 const {GLib} = imports.gi;
 const {FUNCTIONS, CLASSES} = imports.overrides.SafeguardSignatures;
-const {SafeguardArea, SafeguardJson} = imports.overrides;
+const {SafeguardArea, SafeguardDanger, SafeguardJson} = imports.overrides;
 const {readObject} = SafeguardArea;
 
 // The library's own function, which returns a GLib.DateTime.
@@ -272,8 +272,15 @@ function addFilling(klass, signature) {
             given.push(contents[name] ?? null);
             delete contents[name];
         }
-        const made = original.apply(this, given);
-        return values[n] ? fill(made, contents) : made;
+        let made = null;
+        try {
+            made = original.apply(this, given);
+            return values[n] ? fill(made, contents) : made;
+        } catch (error) {
+            if (!values[n])
+                throw error;
+            throw SafeguardDanger.addAdvice(error, made ?? SafeguardDanger.makeStandIn(klass, given[0]), contents, fill);
+        }
     };
 }
 

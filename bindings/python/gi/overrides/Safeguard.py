@@ -44,7 +44,7 @@ import keyword
 
 from gi import docstring
 from gi.module import get_introspection_module
-from gi.overrides import safeguard_area, safeguard_due, safeguard_enums
+from gi.overrides import safeguard_area, safeguard_danger, safeguard_due, safeguard_enums
 from gi.overrides import safeguard_frames as frames
 from gi.overrides import safeguard_shown as shown
 from gi.overrides import safeguard_values as values
@@ -342,17 +342,27 @@ def _make(cls, *arguments, **named):
 
 
 def _make_record(cls, *arguments, events=None, **named):
-    made = cls.new(*arguments, **named)
-    if events is not None:
+    made = None
+    try:
+        made = cls.new(*arguments, **named)
         _fill_events(made, events)
+    except safeguard_danger.MISTAKES as error:
+        if made is None:
+            made = safeguard_danger.make_stand_in(cls, arguments)
+        safeguard_danger.add_advice(error, made, None, None, events, _add_fact, _fill_events)
+        raise
     return made
 
 
 def _make_case(cls, *arguments, present=None, absent=None, facts=None, events=None, **named):
     made = cls.new(*arguments, **named)
-    _fill_case(made, present, absent, facts)
-    if events is not None:
-        _fill_events(made, events)
+    try:
+        _fill_case(made, present, absent, facts)
+        if events is not None:
+            _fill_events(made, events)
+    except safeguard_danger.MISTAKES as error:
+        safeguard_danger.add_advice(error, made, present, facts, events, _add_fact, _fill_events)
+        raise
     return made
 
 

@@ -4,6 +4,7 @@
 
 #include "safeguard-case-words-private.h"
 #include "safeguard-moment-private.h"
+#include "safeguard-handles-private.h"
 
 /* The bundled and installed packs, as the command uses. */
 static SafeguardCatalogue *
@@ -48,21 +49,12 @@ static gboolean
 add_fact_or_note (SafeguardCase *record, const char *said, GError **error)
 {
   g_autoptr (GPtrArray) taken = NULL;
+  gboolean ok = safeguard_case_add_said (record, said, &taken, error);
 
-  return safeguard_case_add_said (record, said, &taken, error);
-}
+  if (taken != NULL)
+    safeguard_case_keep_note (record, said);
 
-static gboolean
-add_facts (SafeguardConcern *concern,
-           const char *const *facts,
-           gboolean (*add) (SafeguardCase *self, const char *fact, GError **error),
-           GError **error)
-{
-  for (guint i = 0; facts != NULL && facts[i] != NULL; i++)
-    if (!add (SAFEGUARD_CASE (concern), facts[i], error))
-      return FALSE;
-
-  return TRUE;
+  return ok;
 }
 
 /**
@@ -116,11 +108,6 @@ safeguard_assess_contact (const char *area,
   if (thresholds == NULL)
     return NULL;
 
-  g_autoptr (SafeguardConcern) concern = safeguard_concern_new (thresholds);
-
-  if (!add_facts (concern, present, add_fact_or_note, error)
-      || !add_facts (concern, absent, safeguard_case_add_absent, error))
-    return NULL;
-
-  return safeguard_thresholds_assess_at (thresholds, concern, then, error);
+  return safeguard_thresholds_assess_lists (thresholds, present, add_fact_or_note, absent, then,
+                                            error);
 }

@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "safeguard-plan-private.h"
+
+/* A subject handle's answer, while it is checked against a temporary record. */
+typedef struct
+{
+  SafeguardRecord *input;  /* the concern or incident */
+  SafeguardRuling *own;    /* the result of the subject's rules alone */
+  SafeguardResult *result; /* the record's */
+  SafeguardRuling *part;   /* the part of it that has the same type as @own */
+
+  /* Set by safeguard_handle_merge_clocks(). */
+  GHashTable *event_days;  /* the set of dates on which @input has an event */
+  GListModel *clocks;      /* those of the answer */
+  gboolean has_new_clocks; /* they differ from those of @own */
+  gboolean shows_notified; /* an event meets a duty to notify that @own still asks for */
+} SafeguardHandleCheck;
+
+/* --- safeguard-handle-clocks.c */
+
+/* The handle keeps its clocks, in their order. The record adds those that it is sure of. */
+void safeguard_handle_merge_clocks (SafeguardHandleCheck *self);
+/* Makes @ruling use the merged clocks, for its advice too. */
+void safeguard_handle_use_clocks (const SafeguardHandleCheck *self, SafeguardRuling *ruling);
+/* Whether the events call for the due date of @item, and the merged clocks lack it. */
+gboolean safeguard_handle_leaves_out (const SafeguardHandleCheck *self,
+                                      const SafeguardItemParts *item);
+
+/* --- safeguard-handle-summary.c */
+
+/* Raises the urgency, the action and the warning about the family to those of @other. */
+void safeguard_handle_keep_protection (SafeguardSummaryParts *summary,
+                                       const SafeguardSummaryParts *other);
+/* Removes the parts of the record's summary that need a checklist. */
+void safeguard_handle_fit_record_summary (const SafeguardHandleCheck *self,
+                                          SafeguardSummaryParts *summary);
+/* Stops the handle's own summary from asking for work that its clocks show as done. */
+void safeguard_handle_drop_done_work (const SafeguardHandleCheck *self,
+                                      SafeguardSummaryParts *summary);
+/* Adds each overdue clock, and each that the record started, unless a step already names it. */
+void safeguard_handle_name_clocks (const SafeguardHandleCheck *self,
+                                   SafeguardSummaryParts *summary);
+/* The notice that names the due dates that are left out, or NULL. (transfer full) */
+char *safeguard_handle_describe_left_out (const SafeguardHandleCheck *self);
+/* 0 unless @summary warns against telling the family. A stronger warning has a higher number. */
+int safeguard_handle_rank_warning (const SafeguardSummaryParts *summary);

@@ -1,0 +1,131 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Converts what a subject handle was given to a temporary record. */
+#include "safeguard-handles-private.h"
+
+#include "safeguard-acts-private.h"
+#include "safeguard-case-file-private.h"
+#include "safeguard-concern-events-private.h"
+#include "safeguard-concern-file-private.h"
+#include "safeguard-readings-private.h"
+
+static gconstpointer
+find_event_rule (SafeguardConcern *concern, const char *name)
+{
+  return safeguard_casework_rules_find (safeguard_thresholds_peek_casework (concern->thresholds),
+                                        SAFEGUARD_CASEWORK_EVENTS, name);
+}
+
+/* A record has the ids of events, and a handle also accepts their other names. */
+static gboolean
+import_events (SafeguardAreaRecord *record, gpointer input, GError **error)
+{
+  const GPtrArray *events = SAFEGUARD_RECORD (input)->events;
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      const char *type = safeguard_event_get_event_type (events->pdata[i]);
+      g_autofree char *id = NULL;
+
+      if (SAFEGUARD_IS_INCIDENT (input))
+        id = safeguard_reviews_understand_event (SAFEGUARD_INCIDENT (input)->reviews, type, NULL);
+      if (!safeguard_area_record_import_event (record, events->pdata[i], id, error))
+        return FALSE;
+    }
+
+  return TRUE;
+}
+
+gboolean
+safeguard_incident_import (SafeguardAreaRecord *record,
+                           SafeguardIncident *incident,
+                           SafeguardDayNumber day,
+                           GError **error)
+{
+  SafeguardMoment start = safeguard_moment_from_day (
+      safeguard_events_find_first_day (SAFEGUARD_RECORD (incident)->events, day));
+
+  return import_events (record, incident, error)
+         && safeguard_case_file_import (record, SAFEGUARD_CASE (incident), NULL, start, error);
+}
+
+static void
+write_judgement (gpointer judgement, SafeguardJson *json)
+{
+  SafeguardLevel *level = safeguard_judgement_peek_chosen (judgement);
+
+  safeguard_json_begin_object (json);
+  safeguard_json_add_text (json, "type", SAFEGUARD_EVENT_JUDGEMENT);
+  safeguard_json_add_moment (json, "at", safeguard_judgement_peek_when (judgement));
+  safeguard_json_add_text (json, "by", safeguard_judgement_get_by (judgement));
+  safeguard_json_add_text (json, "reason", safeguard_judgement_get_reason (judgement));
+  if (level != NULL)
+    safeguard_json_add_text (json, "level", safeguard_level_get_id (level));
+  else
+    {
+      safeguard_json_add_text (json, "duty", safeguard_judgement_get_duty (judgement));
+      safeguard_json_add_texts (json, "signs", safeguard_judgement_get_signs (judgement));
+    }
+  safeguard_json_end_object (json);
+}
+
+/* Whether an event up to @now says since when the fact @id has been known. */
+static gboolean
+is_dated (SafeguardConcern *concern, const char *id, SafeguardMoment now)
+{
+  const GPtrArray *events = SAFEGUARD_RECORD (concern)->events;
+  gconstpointer rule = find_event_rule (concern, id);
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      const char *type = safeguard_event_get_event_type (events->pdata[i]);
+      gboolean is_other_name = rule != NULL && rule == find_event_rule (concern, type);
+
+      if ((g_str_equal (type, id) || is_other_name)
+          && safeguard_moment_compare (safeguard_event_peek_moment (events->pdata[i]), &now) <= 0)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* Undated facts count from today, and follow the events. So no earlier decision answers them. */
+static gboolean
+import_concern (SafeguardAreaRecord *record,
+                SafeguardConcern *concern,
+                SafeguardMoment now,
+                GError **error)
+{
+  const SafeguardFacts *facts = SAFEGUARD_CASE (concern)->facts;
+  const char *const *ids = safeguard_vocabulary_get_ids (safeguard_facts_get_vocabulary (facts));
+  g_autoptr (SafeguardCase) undated = SAFEGUARD_CASE (safeguard_concern_new (concern->thresholds));
+
+  if (!import_events (record, concern, error))
+    return FALSE;
+  safeguard_case_copy_facts (undated, SAFEGUARD_CASE (concern));
+  safeguard_readings_share (concern, undated);
+  SAFEGUARD_FACTS_FOREACH (fact, facts)
+    if (is_dated (concern, ids[fact], now))
+      safeguard_facts_clear (undated->facts, fact);
+  if (!safeguard_case_file_import (record, undated, NULL, safeguard_moment_from_day (now.day),
+                                   error))
+    return FALSE;
+  for (guint i = 0; i < concern->judgements->len; i++)
+    if (!safeguard_area_record_import_written (record, write_judgement,
+                                               concern->judgements->pdata[i], error))
+      return FALSE;
+
+  return TRUE;
+}
+
+SafeguardAreaRecord *
+safeguard_handle_convert (SafeguardArea *area, gpointer input, GError **error)
+{
+  gboolean is_concern = SAFEGUARD_IS_CONCERN (input);
+  const SafeguardKind *kind = is_concern ? &safeguard_kind_concern : &safeguard_kind_incident;
+  SafeguardMoment now = safeguard_area_get_now (area);
+  g_autoptr (SafeguardAreaRecord) record = safeguard_area_record_new (area, kind, kind->name);
+  gboolean ok = is_concern ? import_concern (record, input, now, error)
+                           : safeguard_incident_import (record, input, now.day, error);
+
+  return ok ? g_steal_pointer (&record) : NULL;
+}
