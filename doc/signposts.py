@@ -52,7 +52,7 @@ REPLACEMENTS.update({f'{name}Ruling': REPLACEMENTS[name] for name in (
     'Assurance', 'Attendance', 'Check', 'DecisionLog', 'Journey', 'Partnership', 'Workstream')})
 REPLACEMENTS['InformationRuling'] = REPLACEMENTS['InformationLog']
 HANDLE_NOTE = ('This class is used with [the subject handles](reference-subject-handles.html), which are supported for '
-               '[a single question](c.html#a-single-question). See '
+               '[a single question](handles.html). See '
                '[when to use a record instead](reference-subject-handles.html#when-to-use-a-record-instead).')
 
 # Each subject's name, guide, kind of record and handle.
@@ -87,7 +87,7 @@ def add_notes(gir: ElementTree.ElementTree) -> None:
     for name, advice in REPLACEMENTS.items():
         add(name, before=f'**For the subject handles.** {advice}\n\n{HANDLE_NOTE}')
     for _subject, guide, kind, handle in SUBJECTS:
-        add(handle, after=f'Use this subject handle for [a single question](c.html#a-single-question). For a case '
+        add(handle, after=f'Use this subject handle for [a single question](handles.html). For a case '
                           f'that you keep, use [class@AreaRecord] with [the kind `{kind}`]({guide}.html).')
 
 
@@ -105,7 +105,7 @@ def write_start() -> str:
 <p>Follow the tutorial for <a href="c.html">C</a>, <a href="python.html">Python</a> or
 <a href="javascript.html">JavaScript</a>, and then read <a href="api.html">The API</a>.</p>
 <p>Each subject has a kind of record for a case that you keep, and a subject handle for
-<a href="c.html#a-single-question">a single question</a>.</p>
+<a href="handles.html">a single question</a>.</p>
 <table><tr><th>Subject</th><th>Kind of record</th><th>Subject handle</th></tr>
 {rows}</table>
 <p>The classes <code>Concern</code>, <code>Incident</code>, <code>Meeting</code>, <code>Dispute</code> and

@@ -2,10 +2,11 @@
 """The pages for those who call the library from another language, followed from top to bottom.
 
 SAFEGUARD_PAGES lists those whose tools are on this machine. A block whose first line is a comment with the
-name of a file is that file; commands run as they are printed, and the block after them is what they print, where
+name of a file is that file, or its next part; commands run as they are printed, and the block after them is what they print, where
 "..." stands for anything.
 """
 import atexit
+import collections
 import datetime
 import functools
 import os
@@ -59,10 +60,13 @@ def run(commands, folder, **clock):
 
 
 def write_files(page, folder):
+    files = collections.defaultdict(str)
     for _language, text in BLOCK.findall(page):
         named = NAMED.match(text)
         if named:
-            (folder / named[1]).write_text(text, encoding='utf-8')
+            files[named[1]] += text
+    for name, text in files.items():
+        (folder / name).write_text(text, encoding='utf-8')
 
 
 def output_pattern(text):
