@@ -101,6 +101,75 @@ class FollowUp(unittest.TestCase):
                          'suspected-harm')
 
 
+class EnteredAfterAnAction(unittest.TestCase):
+    """The report is on 3 March. The answer is entered days later, but has that date."""
+    ANSWER = f'{INJURY} {HARM}'
+
+    def late(self, case, facts, reporter=None):
+        return case.then('wait 2', f'{no(facts, reporter)} at=2025-03-03')
+
+    def assert_counts(self, before, after, counts):
+        with self.subTest(str(after)):
+            self.assertEqual(before.view.family, 'not-first')
+            if counts:
+                self.assertFalse(after.view.steps & {'refer', 'strategy-discussion'})
+            else:
+                self.assertEqual((response(after), after.ended), (response(before), before.ended))
+
+    def test_nobody_lowers_the_report(self):
+        actions = ('referral-sent', 'strategy-discussion', 'section-47-enquiry-started', 'taken-into-police-protection',
+                   'emergency-protection-order-made')
+        keepers = (LEAD, 'safeguarding-lead'), (WORKER, 'social-worker')
+        for (start, role), action in itertools.product(keepers, actions):
+            before = play(start, BRUISE, 'wait 1', action)
+            for reporter in None, 'teacher', role:
+                self.assert_counts(before, self.late(before, self.ANSWER, reporter), False)
+
+    def test_only_a_signed_finding_counts_once_it_is_accepted(self):
+        for wait, accepted in itertools.product((0, 1), ('referral-decided', 'assessment-started')):
+            before = play(WORKER, BRUISE, f'wait {wait}; referral-received', accepted)
+            for reporter in None, 'teacher', 'social-worker':
+                self.assert_counts(before, self.late(before, self.ANSWER, reporter), reporter == 'social-worker')
+
+    def test_a_record_with_no_keeper_is_protected_too(self):
+        before = play('facts age=7', BRUISE, 'wait 1', REFERRAL)
+        self.assert_counts(before, self.late(before, self.ANSWER), False)
+
+    def test_a_schools_own_assessment_accepts_nothing(self):
+        before = play(LEAD, BRUISE, 'assessment-started by=safeguarding_lead')
+        self.assert_counts(before, self.late(before, self.ANSWER), True)
+
+    def test_a_discussion_acts_only_on_the_reports_that_it_names(self):
+        for named, wait in itertools.product(('bruise', 'other'), (0, 1)):
+            before = play(WORKER, 'facts id=other abuse', f'{BRUISE} id=bruise', f'wait {wait}',
+                          f'strategy-discussion covers={named}')
+            after = self.late(before, self.ANSWER, 'social-worker')
+            with self.subTest(str(after)):
+                for case, is_lowered in (before, False), (after, named == 'other'):
+                    started = {task.started_by for task in case.view.tasks if task.step == 'strategy-discussion'}
+                    self.assertEqual('bruise' in started, named == 'other' and not is_lowered)
+                self.assertIn('medical-assessment', before.view.steps)
+                self.assertEqual('medical-assessment' in after.view.steps, named == 'bruise')
+
+    def test_an_answer_that_came_first_still_counts_after_a_correction(self):
+        case = play(WORKER, BRUISE, 'referral-received', f'{no(self.ANSWER)} id=answer', 'referral-decided',
+                    'correct answer age=7')
+        self.assertIn('assessment', case.view.steps)
+        self.assertNotIn('strategy-discussion', case.view.steps)
+
+    def test_it_counts_again_if_the_action_is_retracted(self):
+        before = play(LEAD, BRUISE, 'wait 1', 'referral-sent id=sent')
+        self.assert_counts(before, self.late(before, self.ANSWER).then('retract sent'), True)
+
+    def test_it_ends_danger_but_not_the_report(self):
+        for start, step in (LEAD, 'refer'), (WORKER, 'decide-on-harm'):
+            before = play(start, 'facts immediate-danger', 'wait 1', 'taken-into-police-protection')
+            after = self.late(before, 'immediate-danger signs-of-harm')
+            with self.subTest(str(after)):
+                self.assertEqual((before.view.danger, after.view.danger), (True, False))
+                self.assertIn(step, after.view.steps)
+
+
 class AssessedBeforeCare(unittest.TestCase):
     ASSESSED = f'{WORKER}; facts neglect; {REFERRAL}; child-seen; wait 20; assessment-completed'
     INTO_CARE = 'facts abuse; strategy-discussion; wait 1; became-looked-after; wait 1; referral-received'
