@@ -140,9 +140,9 @@ interface Events extends
   Record<'arrived' | 'left', Record<'by', 'text'>>,
   Record<'assessment-completed' | 'child-in-need-plan-began' | 'child-protection-plan-began' |
     'first-review-conference-held' | 'looked-after-first-review-held' | 'looked-after-later-review-held' |
-    'looked-after-review-held' | 'looked-after-second-review-held' | 'review-conference-held' |
-    'section-47-enquiry-completed', Record<'approved-by' | 'by' | 'reason', 'text'> & Record<'covers', 'list'> &
-    Record<'warning-lifted', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
+    'looked-after-review-held' | 'looked-after-second-review-held' | 'review-conference-held', Record<'approved-by' |
+    'by' | 'reason', 'text'> & Record<'covers', 'list'> & Record<'warning-lifted', ['yes' | 'no' | '0' | '1' | 'false' |
+    'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'attended', Record<'agency' | 'for' | 'person' | 'role', 'text'> & Record<'as', ['member' | 'substitute' |
     'observer' | 'adviser' | 'a-member' | 'a-substitute' | 'an-adviser' | 'an-observer']> & Record<'authority' |
     'nominated', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
@@ -378,6 +378,9 @@ interface Events extends
     'date'>>,
   Record<'risk-reviewed', Record<'by' | 'progress' | 'reason' | 'risk', 'text'> & Record<'review-on', 'date'>>,
   Record<'school-notified', Record<'by' | 'reason', 'text'> & Record<'children', 'integer'>>,
+  Record<'section-47-enquiry-completed', Record<'approved-by' | 'by' | 'reason', 'text'> & Record<'conference' |
+    'warning-lifted', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']> & Record<'covers',
+    'list'>>,
   Record<'section-47-enquiry-started', Record<'approved-by' | 'by' | 'reason', 'text'>>,
   Record<'signed', Record<'by' | 'case', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source',
     'any'>>,

@@ -103,7 +103,7 @@ EVENTS: list[tuple[str, dict[str, str]]] = [
     ('assessment-completed child-in-need-plan-began child-protection-plan-began '
      'first-review-conference-held looked-after-first-review-held '
      'looked-after-later-review-held looked-after-review-held '
-     'looked-after-second-review-held review-conference-held section-47-enquiry-completed',
+     'looked-after-second-review-held review-conference-held',
      {'text': 'approved-by by reason',
       'list': 'covers',
       'yes|no': 'warning-lifted'}),
@@ -379,6 +379,10 @@ EVENTS: list[tuple[str, dict[str, str]]] = [
     ('risk-assessed', {'text': 'by reason risk', 'list': 'concerns', 'date': 'review-on'}),
     ('risk-reviewed', {'text': 'by progress reason risk', 'date': 'review-on'}),
     ('school-notified', {'text': 'by reason', 'integer': 'children'}),
+    ('section-47-enquiry-completed',
+     {'text': 'approved-by by reason',
+      'yes|no': 'conference warning-lifted',
+      'list': 'covers'}),
     ('section-47-enquiry-started', {'text': 'approved-by by reason'}),
     ('signed', {'text': 'by case', 'any': 'currency digest generated outcome source'}),
     ('signed-off', {'text': 'by reason', 'any': 'vote'}),

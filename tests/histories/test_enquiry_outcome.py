@@ -1,0 +1,101 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""A conference follows an enquiry only if the concerns are substantiated (Working Together 2023, pages 91 and 92)."""
+import json
+import tempfile
+import unittest
+from pathlib import Path
+
+import safeguard
+from case import Case, play
+
+REPORT = 'facts record-keeper=social-worker age=9 abuse; referral-received; strategy-discussion'
+ENQUIRY = f'{REPORT}; child-seen; wait 5'
+DONE = 'section-47-enquiry-completed'
+NO, YES = f'{DONE} conference=no', f'{DONE} conference=yes'
+
+
+def notices(case):
+    return set(case.result.summary.notices)
+
+
+class Outcome(unittest.TestCase):
+    def test_only_no_ends_the_conference(self):
+        for moves, is_due in ((DONE, True), (YES, True), (NO, False), (f'{NO}; {NO}', False), (f'{DONE}; {NO}', False),
+                              (f'{DONE} id=e; correct e conference=no', False), (f'{NO} id=e; retract e', True),
+                              (f'{NO} id=e; correct e conference=yes', True)):
+            with self.subTest(moves):
+                case = play(ENQUIRY, moves, 'wait 30')
+                self.assertIn('assessment', case.view.steps)
+                self.assertEqual('initial-conference' in case.view.steps, is_due)
+
+    def test_it_does_what_two_entries_did(self):
+        for before in ENQUIRY, REPORT, f'{ENQUIRY}; assessment-completed', f'{ENQUIRY}; facts sexual-abuse':
+            for after in '', 'case-closed':
+                with self.subTest(before=before, after=after):
+                    one, two = play(before, NO, after), play(before, DONE, 'conference-not-required', after)
+                    self.assertTrue(one.result.checklist)
+                    self.assertEqual((one.view.status, one.view.steps, one.view.family, one.ended),
+                                     (two.view.status, two.view.steps, two.view.family, two.ended))
+
+    def test_it_does_not_end_the_work_of_a_move(self):
+        moved_in = play('facts record-keeper=social-worker; transferred-in', ENQUIRY)
+        self.assertLessEqual({'transfer-in-conference', 'handover-in'}, moved_in.then(NO).view.steps)
+        self.assertEqual(len(notices(moved_in.then(NO)) - notices(moved_in.then(YES))), 1)
+        self.assertIn('handover-out', play(ENQUIRY, 'transferred-out', NO).view.steps)
+
+    def test_a_missing_outcome_names_the_entry_unless_there_is_harm(self):
+        def has_hint(*moves):
+            return any('conference-not-required' in notice for notice in notices(play(*moves)))
+
+        self.assertTrue(has_hint(ENQUIRY, DONE))
+        for moves in (YES, NO, f'{DONE}; facts sexual-abuse', f'{DONE}; initial-conference-held',
+                      f'judgement level=4 by=social_worker reason=Substantiated; {DONE}', f'transferred-in; {DONE}'):
+            with self.subTest(moves):
+                self.assertFalse(has_hint(ENQUIRY, moves))
+
+    def test_yes_after_no_is_reported(self):
+        before = play(ENQUIRY, f'{NO} id=first')
+        [notice] = notices(before.then(YES)) - notices(before)
+        corrected = before.then(YES, 'retract first')
+        self.assertNotIn(notice, notices(corrected))
+        self.assertIn('initial-conference', corrected.view.steps)
+
+    def test_the_answer_must_be_yes_or_no(self):
+        with self.assertRaises(safeguard.Error):
+            play(ENQUIRY, f'{DONE} conference=perhaps')
+
+
+class OlderOverlay(unittest.TestCase):
+    BOOKED = {'conference': {'name': 'Conference booked', 'type': 'yes-or-no'}}
+
+    def steps(self, casework, *moves):
+        with tempfile.TemporaryDirectory() as folder:
+            path = Path(folder, 'ours.yaml')
+            path.write_text(json.dumps({'safeguard-pack': 1, 'id': 'ours', 'needs-library': '1.8', 'overlays': ['kent'],
+                                        'in-force': {'from': '2025-01-01'}, 'casework': casework}))
+            return Case('kent', (str(path),)).then(ENQUIRY, *moves).view.steps
+
+    def test_its_own_field_keeps_its_meaning(self):
+        dated = {'conference': {'name': 'Conference booked', 'type': 'date'}}
+        own_event = {'enquiry-signed-off': {'name': 'Signed off', 'fields': self.BOOKED},
+                     DONE: {'when': ['enquiry-signed-off']}}
+        for events, move in (({DONE: {'fields': self.BOOKED}}, NO),
+                             ({DONE: {'fields': dated}}, f'{DONE} conference=2025-03-20'),
+                             (own_event, 'enquiry-signed-off conference=no')):
+            with self.subTest(move):
+                steps = self.steps({'events': events}, move)
+                self.assertEqual(steps & {'section-47-enquiry', 'initial-conference'}, {'initial-conference'})
+
+    def test_a_field_of_another_event_changes_nothing(self):
+        steps = self.steps({'events': {'strategy-discussion': {'fields': self.BOOKED}}}, NO)
+        self.assertEqual(steps & {'assessment', 'initial-conference'}, {'assessment'})
+
+    def test_its_own_term_keeps_its_meaning(self):
+        casework = {'terms': {'conference': ['initial-conference-held']},
+                    'steps': {'send-minutes': {'starts': ['conference'], 'do': 'Send the minutes.'}}}
+        self.assertNotIn('send-minutes', self.steps(casework, YES))
+        self.assertIn('send-minutes', self.steps(casework, YES, 'initial-conference-held'))
+
+
+if __name__ == '__main__':
+    unittest.main()
