@@ -3,6 +3,7 @@
 import itertools
 import json
 import pathlib
+import re
 import tempfile
 import unittest
 
@@ -297,6 +298,31 @@ class PatternsTest(unittest.TestCase):
             with self.assertRaises(safeguard.Error, msg=term) as caught:
                 open_counting(term).create('concern', 'c-1').evaluate()
             self.assertEqual(caught.exception.code, 'wrong-value')
+
+
+class ChosenLevelTest(unittest.TestCase):
+    @staticmethod
+    def row(area, *events):
+        rows = json.loads(concern(*events, area=area).evaluate().to_json())['summary']['rows']
+        return ' '.join(row['text'] for row in rows if row['name'] == 'level')
+
+    def test_it_is_never_shown_as_a_lower_one(self):
+        # In these areas, several levels share early help. Surrey's levels have no numbers.
+        for area in 'essex', 'barnsley', 'kent', 'surrey':
+            levels = [level.name for level in safeguard.Area.open(area, now=NOW).arrangements().levels]
+            self.assertGreater(len(levels), 3)
+            for facts, name in itertools.product(([], [NEED]), levels[2:]):
+                with self.subTest(area=area, facts=facts, level=name):
+                    chosen = 'judgement', {'level': name, 'at': '2026-12-10', 'by': 'teacher', 'reason': 'Needs'}
+                    heading = self.row(area, *facts, chosen).partition('. ')[0]
+                    self.assertRegex(heading, rf'^A professional judged this to be (level \d: )?{re.escape(name)}$')
+
+    def test_it_does_not_hide_a_higher_one(self):
+        for fact in 'complex-needs', 'abuse':
+            report = {'at': '2026-12-09', fact: True}
+            alone = self.row('essex', report)
+            self.assertRegex(alone, 'level [34]')
+            self.assertEqual(self.row('essex', report, judge(2, by='teacher')), alone)
 
 
 if __name__ == '__main__':
