@@ -14,6 +14,7 @@
 #include "safeguard-phrase-private.h"
 #include "safeguard-summary-notices-private.h"
 #include "safeguard-whom-to-ring-private.h"
+#include "safeguard-level-death-private.h"
 
 /* A timescale that ended before the last report belongs to an earlier episode. */
 static gboolean
@@ -425,6 +426,7 @@ say_headline (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
     }
 
   const SafeguardDutyTexts *texts = safeguard_duty_peek_texts (self->duty);
+  const char *after_death = safeguard_level_ruling_find_death_headline (self);
 
   out->urgency = safeguard_duty_peek_urgency (self->duty);
   out->service = has_overdose (self) ? SAFEGUARD_EMERGENCY_SERVICE_AMBULANCE : texts->service;
@@ -452,6 +454,8 @@ say_headline (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
 
       out->headline = safeguard_phrase_fill ("summary-agreed", "day", day, (char *)NULL);
     }
+  else if (after_death != NULL)
+    out->headline = fill_text (out, after_death);
   else
     {
       g_autofree char *brief = fill_text (out, texts->brief);
@@ -719,6 +723,7 @@ safeguard_level_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts
   out->officer = officer;
   summarise (SAFEGUARD_LEVEL_RULING (ruling), out);
   out->officer = NULL;
+  safeguard_level_ruling_word_steps_after_death (SAFEGUARD_LEVEL_RULING (ruling), out->steps);
   if (safeguard_level_ruling_has_no_lead (SAFEGUARD_LEVEL_RULING (ruling)))
     reassign_steps_of_lead (ruling->layers, out->steps);
 }
