@@ -36,7 +36,7 @@ struct _SafeguardCitation
   const char *replaces;
   char *label;       /* made when it is first written */
   char *unconfirmed; /* the document with its year, or NULL */
-  gboolean verified;
+  gboolean verified, is_outline;
   SafeguardBasis basis;
 };
 
@@ -400,9 +400,27 @@ safeguard_citations_peek_unconfirmed (GListModel *citations)
   return first != NULL ? first->unconfirmed : NULL;
 }
 
+void
+safeguard_citation_set_outline (SafeguardCitation *self)
+{
+  self->basis = SAFEGUARD_BASIS_MODEL;
+  self->is_outline = TRUE;
+}
+
+gboolean
+safeguard_citations_are_outline (GListModel *citations)
+{
+  const SafeguardCitation *first = citations != NULL ? safeguard_list_peek (citations, 0) : NULL;
+
+  return first != NULL && first->is_outline;
+}
+
 gboolean
 safeguard_citations_are_from_model (GListModel *citations)
 {
+  gboolean has_local_source = safeguard_citations_peek_unconfirmed (citations) != NULL
+                              || safeguard_citations_are_outline (citations);
+
   return safeguard_citations_get_basis (citations, SAFEGUARD_BASIS_LOCAL) == SAFEGUARD_BASIS_MODEL
-         && safeguard_citations_peek_unconfirmed (citations) == NULL;
+         && !has_local_source;
 }

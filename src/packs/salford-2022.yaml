@@ -1976,6 +1976,7 @@ governance:
       also: [course, training-course]
       about: partnership
       x-outline: true
+      x-from-document: [training-held, training-followed-up]
       cite: &training {document: arrangements, section: section 7, paragraph: Joint Strategic Workforce Development sub-group}
       stages:
         - id: work
@@ -2046,6 +2047,7 @@ governance:
       also: [multi-agency-audit]
       about: partnership
       x-outline: until-model
+      x-from-document: []
       cite: &audit {document: arrangements, section: section 5.1}
       stages:
         - id: work
@@ -2092,6 +2094,7 @@ governance:
       also: [training-needs-analysis]
       about: partnership
       x-outline: true
+      x-from-document: [need-identified]
       cite: &training-needs {document: arrangements, section: section 10.1}
       stages:
         - id: work
@@ -2135,6 +2138,7 @@ governance:
       also: [listening-loop]
       about: partnership
       x-outline: true
+      x-from-document: [views-heard]
       cite: &feedback {document: arrangements, section: section 9}
       stages:
         - id: work
@@ -2185,6 +2189,7 @@ governance:
       also: [independent-scrutiny]
       about: partnership
       x-outline: true
+      x-from-document: []
       cite: &scrutiny {document: arrangements, section: section 6}
       stages:
         - id: work
@@ -2228,6 +2233,7 @@ governance:
       also: [peer-challenge]
       about: partnership
       x-outline: true
+      x-from-document: []
       cite: &peer-review {document: arrangements, section: section 6}
       stages:
         - id: work
@@ -2271,6 +2277,7 @@ governance:
       also: [memorandum-of-understanding, inter-board-protocol]
       about: partnership
       x-outline: true
+      x-from-document: []
       cite: &board-agreement {document: arrangements, section: section 3.1}
       stages:
         - id: work
@@ -2320,6 +2327,7 @@ governance:
       name: A freedom of information request
       also: [foi]
       x-outline: true
+      x-from-document: [exemptions-considered, request-answered]
       cite: &freedom-of-information {document: arrangements, section: section 10.3}
       stages:
         - id: work

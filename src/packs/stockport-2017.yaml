@@ -2748,6 +2748,7 @@ governance:
       also: [course, training-course]
       about: partnership
       x-outline: true
+      x-from-document: [training-evaluated]
       cite: &training {document: report, section: Training Sub Group}
       stages:
         - id: work
@@ -2808,6 +2809,7 @@ governance:
       also: [multi-agency-audit]
       about: partnership
       x-outline: true
+      x-from-document: []
       cite: &audit {document: report, section: Quality Assurance Sub Group}
       stages:
         - id: work
@@ -2854,6 +2856,7 @@ governance:
       also: [frontline-visit]
       about: partnership
       x-outline: true
+      x-from-document: [visit-made]
       cite: &front-line-visit {document: report, section: Section 11 Audits}
       stages:
         - id: work
@@ -2899,6 +2902,7 @@ governance:
       also: [briefing]
       about: partnership
       x-outline: true
+      x-from-document: []
       cite: &seven-minute-briefing {document: report, section: Communication Sub Group}
       stages:
         - id: work
@@ -2948,6 +2952,7 @@ governance:
       also: [allegation-against-staff, lado]
       about: child
       x-outline: true
+      x-from-document: [designated-officer-informed, welfare-considered, investigation-ended]
       cite: &allegation {document: report, section: Local Authority Designated Officer}
       stages:
         - id: work
@@ -3001,6 +3006,7 @@ governance:
       name: A review by the child death overview panel
       also: [child-death, cdop]
       x-outline: true
+      x-from-document: [panel-reviewed]
       cite: &child-death-review {document: report, section: Child Death Overview Panel}
       stages:
         - id: work
@@ -3041,6 +3047,7 @@ governance:
       also: [early-help-assessment, early-help-plan]
       about: child
       x-outline: true
+      x-from-document: []
       cite: &early-help {document: report, section: Early Help Activity and Developments in the Multi Agency Safeguarding and Support Hub}
       stages:
         - id: work
@@ -3126,6 +3133,7 @@ governance:
       also: [prevent]
       about: child
       x-outline: true
+      x-from-document: []
       cite: &channel {document: report, section: Children at risk of violent extremism}
       stages:
         - id: work
@@ -3197,6 +3205,7 @@ governance:
       also: [high-risk-domestic-abuse]
       about: child
       x-outline: true
+      x-from-document: []
       cite: &marac {document: report, section: Domestic violence and abuse}
       stages:
         - id: work
@@ -3250,6 +3259,7 @@ governance:
       also: [operation-encompass]
       about: child
       x-outline: true
+      x-from-document: [school-notified]
       cite: &encompass {document: report, section: Children exposed to Domestic abuse}
       stages:
         - id: work
@@ -3294,6 +3304,7 @@ governance:
       also: [exploitation-review]
       about: child
       x-outline: true
+      x-from-document: []
       cite: &complex-safeguarding {document: report, section: Complex Safeguarding Sub Group}
       stages:
         - id: work
@@ -3371,6 +3382,7 @@ governance:
       also: [transitions]
       about: child
       x-outline: true
+      x-from-document: [transition-plan-begun]
       cite: &transition {document: report, section: Transitions}
       stages:
         - id: work
@@ -3426,6 +3438,7 @@ governance:
       also: [elective-home-education]
       about: child
       x-outline: true
+      x-from-document: []
       cite: &home-education {document: report, section: Electively Home Educated Children}
       stages:
         - id: work
@@ -3491,6 +3504,7 @@ governance:
       also: [children-missing-education]
       about: child
       x-outline: true
+      x-from-document: [safety-considered, tracking-checks-run]
       cite: &missing-education {document: report, section: Children Missing from Education}
       stages:
         - id: work
@@ -3548,6 +3562,7 @@ governance:
       also: [memorandum-of-understanding, inter-board-protocol]
       about: partnership
       x-outline: true
+      x-from-document: []
       cite: &board-agreement {document: report, section: Membership}
       stages:
         - id: work

@@ -2404,6 +2404,7 @@ governance:
       also: [course, training-course]
       about: partnership
       x-outline: until-model
+      x-from-document: []
       cite: &training {document: arrangements, section: Governance arrangements, paragraph: Training and Development}
       stages:
         - id: work
@@ -2461,6 +2462,7 @@ governance:
       also: [training-needs-analysis]
       about: partnership
       x-outline: true
+      x-from-document: [need-identified, training-plan-agreed]
       cite: &training-needs {document: arrangements, section: Governance arrangements, paragraph: Training and Development}
       stages:
         - id: work
@@ -2504,6 +2506,7 @@ governance:
       also: [listening-loop]
       about: partnership
       x-outline: true
+      x-from-document: []
       cite: &feedback {document: arrangements, section: Engaging with Children and Young People (Triangulation)}
       stages:
         - id: work
@@ -2548,6 +2551,7 @@ governance:
       also: [frontline-visit]
       about: partnership
       x-outline: true
+      x-from-document: [visit-made]
       cite: &front-line-visit {document: arrangements, section: Engaging with Front Line Practice}
       stages:
         - id: work
@@ -2593,6 +2597,7 @@ governance:
       also: [independent-scrutiny]
       about: partnership
       x-outline: true
+      x-from-document: []
       cite: &scrutiny {document: arrangements, section: Arrangements for Independent Scrutiny}
       stages:
         - id: work
@@ -2636,6 +2641,7 @@ governance:
       also: [peer-challenge]
       about: partnership
       x-outline: true
+      x-from-document: []
       cite: &peer-review {document: arrangements, section: Stockport Safeguarding Partnership Quality Assurance Model}
       stages:
         - id: work
@@ -2679,6 +2685,7 @@ governance:
       also: [briefing]
       about: partnership
       x-outline: true
+      x-from-document: [briefing-shared]
       cite: &seven-minute-briefing {document: arrangements, section: Local Child Safeguarding Practice Reviews}
       stages:
         - id: work
@@ -2728,6 +2735,7 @@ governance:
       also: [early-help-assessment, early-help-plan]
       about: child
       x-outline: until-model
+      x-from-document: [early-help-assessed, early-help-planned]
       cite: &early-help {document: arrangements, section: Local Context, paragraph: Effective Support - Stockport Early Help Model and Continuum of Need}
       stages:
         - id: work
@@ -2756,7 +2764,7 @@ governance:
               type: text
               required: true
               help: If you think that a child may be harmed, tell children's social care today.
-          cite: *early-help
+          cite: &level-2-help {document: arrangements, section: How to report a concern about a child, paragraph: Level 2}
         early-help-planned:
           name: The plan is agreed
           to-do: Agree a plan with the family, and record each action.
@@ -2767,7 +2775,7 @@ governance:
           fields:
             goals: {name: What we want to achieve, type: text, required: true}
             review-on: {name: Date of the next review, type: date, due-for: early-help-reviewed}
-          cite: *early-help
+          cite: *level-2-help
         early-help-reviewed:
           name: The plan is reviewed
           to-do: Review the plan with the family.
@@ -2813,6 +2821,7 @@ governance:
       also: [memorandum-of-understanding, inter-board-protocol]
       about: partnership
       x-outline: true
+      x-from-document: []
       cite: &board-agreement {document: arrangements, section: Working with Other Strategic Boards in Stockport}
       stages:
         - id: work
@@ -2862,6 +2871,7 @@ governance:
       name: A freedom of information request
       also: [foi]
       x-outline: true
+      x-from-document: [exemptions-considered, request-answered]
       cite: &freedom-of-information {document: arrangements, section: Information Sharing and Hosting Arrangements}
       stages:
         - id: work
@@ -2907,6 +2917,7 @@ governance:
       name: A handover of records and unfinished work
       also: [data-transfer]
       x-outline: true
+      x-from-document: []
       cite: &handover {document: arrangements, section: Information Sharing and Hosting Arrangements}
       stages:
         - id: work
