@@ -491,7 +491,7 @@ commitments:
     set: voice-of-the-child
     cite: {document: arrangements, section: section 9}
   voice-fed-back:
-    name: Children are told what was done in response to their views
+    name: The partnership aims to tell children what was done in response to their views
     set: voice-of-the-child
     note: through a Listening Loop
     cite: {document: arrangements, section: section 9}

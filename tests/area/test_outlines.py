@@ -67,5 +67,26 @@ class Outlines(unittest.TestCase):
                     self.assertRegex(text, rf'\n        {act}:(\n          .*)*\n          to-do:')
 
 
+class PolicyReview(unittest.TestCase):
+    """Appendix 3 of the 2010 Statement of Commitment requires the Board's approval before a policy is used."""
+
+    def play(self, *events):
+        record = open_process('policy-review', '2010-10-04')
+        for event in events:
+            record.add(event)
+        result = record.evaluate()
+        return result.status, [(item.id, item.basis) for item in result.checklist if item.state == 'due']
+
+    def test_approval_comes_before_the_handbook(self):
+        self.assertEqual(self.play('feedback-gathered'), ('open', [('policy-approved', 'local')]))
+        self.assertEqual(self.play('feedback-gathered', 'policy-approved'), ('open', [('policy-published', 'local')]))
+
+    def test_updating_the_handbook_does_not_end_it(self):
+        self.assertIn(('policy-approved', 'local'), self.play('feedback-gathered', 'policy-published')[1])
+
+    def test_a_finished_review_stays_closed(self):
+        self.assertEqual(self.play('feedback-gathered', 'policy-published', 'effect-checked'), ('closed', []))
+
+
 if __name__ == '__main__':
     unittest.main()

@@ -371,7 +371,7 @@ class Systems(unittest.TestCase):
         record = process(STOCKPORT_2010, 'policy-review')
         step = to_do(record)['feedback-gathered']
         self.assertEqual((step.who, step.due), ('the Policy and Practice Sub Group', None))
-        self.assert_closes(record, 'feedback-gathered', 'policy-published', 'effect-checked')
+        self.assert_closes(record, 'feedback-gathered', 'policy-approved', 'policy-published', 'effect-checked')
 
     def test_agreements_between_boards(self):
         record = process(STOCKPORT, 'memorandum-of-understanding')
