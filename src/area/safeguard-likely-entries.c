@@ -20,6 +20,7 @@
 #define WEIGHT_OF_USUAL 0.5
 #define WEIGHT_OF_WORD_IN_FIELDS 0.4
 #define WEIGHT_OF_FITTING_FIELD 0.2
+#define WEIGHT_OF_NEGATIVE (-0.4)
 #define WEIGHT_OF_LENGTH (-0.05)
 /* This is less than any match, so it only fills the list. */
 #define WEIGHT_OF_USUAL_FIELD 0.05
@@ -288,6 +289,8 @@ score_matches (const SafeguardTypedEntry *entry, const GPtrArray *all, const cha
                    + WEIGHT_OF_LENGTH * g_strv_length (ids->pdata[i]);
       if (safeguard_node_get (get_usual (entry), events[i]->type) != NULL)
         scores[i] += WEIGHT_OF_USUAL;
+      if (safeguard_name_adds_negative (entry->type, events[i]->type))
+        scores[i] += WEIGHT_OF_NEGATIVE;
     }
 
   return scores;

@@ -25,6 +25,8 @@ double safeguard_name_match (const char *typed, const char *id, const char *labe
 /* Whether @id would record the opposite of @typed, or a different sort of act. @label may be NULL.
  */
 gboolean safeguard_name_is_opposite (const char *typed, const char *id, const char *label);
+/* Whether @id says that something did not happen or has stopped, and @typed does not. */
+gboolean safeguard_name_adds_negative (const char *typed, const char *id);
 /* Whether @typed is @id with a typing mistake, and not with a different word. */
 gboolean safeguard_name_is_typo (const char *typed, const char *id);
 /* Whether each has all the other's words, in any order and with any ending. */

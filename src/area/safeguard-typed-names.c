@@ -136,8 +136,11 @@ is_same_word (const char *typed, const char *ours)
 static gboolean
 has_word (char *const *ours, const char *typed)
 {
+  /* By itself, a short word is too like others, as "case" is like "care". */
+  gboolean may_be_mistyped = strlen (typed) > MIN_STEM;
+
   for (; ours != NULL && *ours != NULL; ours++)
-    if (is_same_word (typed, *ours))
+    if (may_be_mistyped ? is_same_word (typed, *ours) : has_same_stem (typed, *ours))
       return TRUE;
 
   return FALSE;
@@ -263,6 +266,25 @@ safeguard_name_is_opposite (const char *typed, const char *id, const char *label
   gboolean says_no = has_any (ours, negatives) || has_any (label_words, negatives);
 
   return !says_no && !has_any (ours, safeguard_entry_names_get ("negative-acts"));
+}
+
+gboolean
+safeguard_name_adds_negative (const char *typed, const char *id)
+{
+  g_auto (GStrv) words = safeguard_name_split (typed);
+  g_auto (GStrv) ours = safeguard_name_split (id);
+
+  if (has_any (words, safeguard_entry_names_get ("negatives")))
+    return FALSE;
+  for (char **word = ours; *word != NULL; word++)
+    {
+      gboolean is_negative = is_listed ("negatives", *word) || is_listed ("negative-acts", *word);
+
+      if (is_negative && safeguard_name_match (typed, *word, NULL) <= 0)
+        return TRUE;
+    }
+
+  return FALSE;
 }
 
 gboolean

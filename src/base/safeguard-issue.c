@@ -127,6 +127,8 @@ safeguard_issue_new_at (SafeguardIssue *issue, const SafeguardPlace *place)
   safeguard_issue_copy_remedy (self, issue);
   self->brief = g_strdup (issue->brief);
   self->hides_words = issue->hides_words;
+  if (g_strcmp0 (self->source, issue->source) == 0 && g_strcmp0 (self->path, issue->path) == 0)
+    self->names_field = issue->names_field;
 
   return self;
 }

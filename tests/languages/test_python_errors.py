@@ -86,7 +86,7 @@ class ErrorsTest(unittest.TestCase):
                 ('fund', 'expense', 'spent'), ('fund', 'donation', 'received'), ('concern', 'nfa', 'no-further-action'),
                 ('concern', 'cp-plan-started', 'child-protection-plan-began'), ('dispute', 'settled', 'resolved'),
                 ('meeting', 'motion', 'vote'), ('incident', 'lcspr-began', 'local-review-commissioned'),
-                ('risk', 'logged', 'raised')):
+                ('risk', 'logged', 'raised'), ('fund', 'income', 'received')):
             with self.subTest(event):
                 self.assertEqual(list_items(self.reject(kind, event).remedy)[0], meant)
 
@@ -112,6 +112,9 @@ class ErrorsTest(unittest.TestCase):
                 error = self.reject(kind, event)
                 self.assertEqual(error.nearest, nearest)
                 self.assertTrue(nearest is None or list_items(error.remedy)[0] == nearest)
+
+    def test_an_everyday_word_is_not_a_typo_for_a_fact(self):
+        self.assertEqual(list_items(self.reject('fund', 'overdue').remedy)[0], 'due')
 
     def test_a_partner_who_paid_is_offered_income(self):
         self.assertEqual(list_items(self.reject('fund', 'paid', partner='police', pounds=1).remedy)[0], 'received')
