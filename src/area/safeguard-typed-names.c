@@ -58,6 +58,13 @@ has_any (char *const *words, const SafeguardNode *list)
 
 /* --- words */
 
+/* Such as the "A" in "childAge". */
+static gboolean
+starts_camel_word (const char *letter)
+{
+  return g_ascii_isupper (letter[0]) && g_ascii_islower (letter[-1]);
+}
+
 char **
 safeguard_name_split (const char *text)
 {
@@ -68,7 +75,7 @@ safeguard_name_split (const char *text)
     {
       gssize length = 0;
 
-      while (g_ascii_isalnum (c[length]))
+      while (g_ascii_isalnum (c[length]) && (length == 0 || !starts_camel_word (c + length)))
         length++;
       if (length > 0)
         g_ptr_array_add (words, g_ascii_strdown (c, length));
@@ -94,9 +101,9 @@ safeguard_name_list_keywords (const char *text)
   return keywords[0] != NULL ? g_steal_pointer (&keywords) : g_steal_pointer (&words);
 }
 
-/* Such as "decided" and "decision". */
+/* Whether the words start alike, and the shorter has at most @max_ending more letters. */
 static gboolean
-has_same_stem (const char *one, const char *other)
+differ_only_in_ending (const char *one, const char *other, gsize max_ending)
 {
   gsize shared = 0;
 
@@ -107,7 +114,15 @@ has_same_stem (const char *one, const char *other)
 
   gsize ending = MIN (strlen (one), strlen (other)) - shared;
 
-  return shared >= MIN_STEM && ending <= MAX_ENDING;
+  return shared >= MIN_STEM && ending <= max_ending;
+}
+
+/* Such as "decided" and "decision". It also joins "overdue" and "overdose", so it can only order a
+ * list. */
+static gboolean
+has_same_stem (const char *one, const char *other)
+{
+  return differ_only_in_ending (one, other, MAX_ENDING);
 }
 
 /* A word that entry-names.yaml lists was probably typed on purpose. */
@@ -124,7 +139,7 @@ is_real_word (const char *word)
 static gboolean
 is_same_word (const char *typed, const char *ours)
 {
-  if (has_same_stem (typed, ours))
+  if (differ_only_in_ending (typed, ours, 1))
     return TRUE;
 
   /* Two more letters at the start make another word, as in "reopened". */
@@ -140,7 +155,17 @@ has_word (char *const *ours, const char *typed)
   gboolean may_be_mistyped = strlen (typed) > MIN_STEM;
 
   for (; ours != NULL && *ours != NULL; ours++)
-    if (may_be_mistyped ? is_same_word (typed, *ours) : has_same_stem (typed, *ours))
+    if (has_same_stem (typed, *ours) || (may_be_mistyped && is_same_word (typed, *ours)))
+      return TRUE;
+
+  return FALSE;
+}
+
+static gboolean
+has_same_word (char *const *words, const char *word)
+{
+  for (; *words != NULL; words++)
+    if (differ_only_in_ending (word, *words, 1))
       return TRUE;
 
   return FALSE;
@@ -317,13 +342,13 @@ safeguard_name_has_same_words (const char *typed, const char *id)
   if (words[1] == NULL && is_initials (words[0], ours))
     return TRUE;
   for (char **word = words; *word != NULL; word++)
-    if (!has_word (ours, *word) && !is_listed ("ignored", *word))
+    if (!has_same_word (ours, *word) && !is_listed ("ignored", *word))
       return FALSE;
   for (char **word = ours; *word != NULL; word++)
     {
       gboolean is_optional = is_listed ("ignored", *word) || is_listed ("implied", *word);
 
-      if (!is_optional && !has_word (words, *word))
+      if (!is_optional && !has_same_word (words, *word))
         return FALSE;
     }
 

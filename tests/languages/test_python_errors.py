@@ -57,6 +57,7 @@ class ErrorsTest(unittest.TestCase):
             with self.subTest(fields):
                 self.assertEqual(self.reject(kind, event, **fields).nearest, nearest)
         self.assertIn('age', list_items(self.reject('concern', 'facts', child_age=3).remedy))
+        self.assertIn('age', list_items(self.reject('concern', 'facts', childAge=3).remedy))
 
     def test_an_unknown_type_lists_the_types(self):
         for kind, event, nearest, listed in (
