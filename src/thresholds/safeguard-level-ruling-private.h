@@ -43,6 +43,9 @@ struct _SafeguardLevelRuling
   const char *reporter;      /* as in SafeguardConcern */
   SafeguardAction action;    /* the response that the duty calls for */
 
+  /* For a subject handle's answer from facts alone, or NULL. See SafeguardRulingClass. */
+  gboolean (*write_summary) (SafeguardLevelRuling *self, SafeguardSummaryParts *out);
+
   /* Only a stored record knows these. */
   SafeguardLevel *suggested_level; /* or NULL */
   gboolean raised_by_suggestion;   /* it calls for more than the facts do */

@@ -183,6 +183,14 @@ safeguard_level_ruling_add_undecided (SafeguardRuling *ruling, GPtrArray *out)
     safeguard_silences_add (self->thresholds->silences, self->facts, self->thresholds->gaps, out);
 }
 
+static gboolean
+safeguard_level_ruling_write_summary (SafeguardRuling *ruling, SafeguardSummaryParts *out)
+{
+  SafeguardLevelRuling *self = SAFEGUARD_LEVEL_RULING (ruling);
+
+  return self->write_summary != NULL && self->write_summary (self, out);
+}
+
 static void
 safeguard_level_ruling_class_init (SafeguardLevelRulingClass *klass)
 {
@@ -195,6 +203,7 @@ safeguard_level_ruling_class_init (SafeguardLevelRulingClass *klass)
   ruling_class->add_questions = safeguard_level_ruling_add_questions;
   ruling_class->add_undecided = safeguard_level_ruling_add_undecided;
   ruling_class->summarise = safeguard_level_ruling_summarise;
+  ruling_class->write_summary = safeguard_level_ruling_write_summary;
   ruling_class->has_own_summary = TRUE;
   ruling_class->write_result = safeguard_level_ruling_write_result;
   ruling_class->sections = sections;

@@ -234,6 +234,10 @@ class ConcernTest(unittest.TestCase):
     def test_an_unexpected_death_needs_a_response_now(self):
         self.assertEqual(LEEDS.policy.thresholds.assess_facts(['child-died'], None).summary.urgency, 'now')
 
+    def test_a_fact_that_is_also_an_event_starts_its_work(self):
+        result = LEEDS.policy.thresholds.assess_facts(['additional-need', 'child-back'], None)
+        self.assertGreaterEqual(result.summary.urgency, Safeguard.Urgency.BY)
+
     def test_a_conference_is_due_15_working_days_after_the_strategy_discussion(self):
         events = [(type, 0) for type in ENQUIRY]
         for days, state in (3, 'running'), (30, 'overdue'):

@@ -7,12 +7,28 @@
 #include "safeguard-concern-events-private.h"
 #include "safeguard-concern-file-private.h"
 #include "safeguard-readings-private.h"
+#include "safeguard-patterns-private.h"
 
 static gconstpointer
 find_event_rule (SafeguardConcern *concern, const char *name)
 {
   return safeguard_casework_rules_find (safeguard_thresholds_peek_casework (concern->thresholds),
                                         SAFEGUARD_CASEWORK_EVENTS, name);
+}
+
+gboolean
+safeguard_concern_facts_start_work (SafeguardConcern *concern)
+{
+  const SafeguardFacts *facts = SAFEGUARD_CASE (concern)->facts;
+  const char *const *ids = safeguard_vocabulary_get_ids (safeguard_facts_get_vocabulary (facts));
+
+  /* Some facts are also the names of events, such as a child's return after going missing. */
+  SAFEGUARD_FACTS_FOREACH (fact, facts)
+    if (safeguard_concern_get_truth (facts, (int)fact) == SAFEGUARD_TRUTH_PRESENT
+        && find_event_rule (concern, ids[fact]) != NULL)
+      return TRUE;
+
+  return safeguard_patterns_may_match (concern->thresholds, facts);
 }
 
 /* A record has the ids of events, and a handle also accepts their other names. */
