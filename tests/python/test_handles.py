@@ -144,7 +144,7 @@ class AgreementTest(unittest.TestCase):
         events = walk(rng, [sign] + (ENQUIRY + ['became-looked-after'])[:rng.randint(0, 5)])
         facts, days = rng.choice([{}, {sign: False}]), events[-1][1] + rng.choice([0, 3, 30])
         handle = place.ask_concern(facts, events, days)
-        result = place.ask_record('concern', events + [('facts', days, facts)] * bool(facts), days)
+        result = place.ask_record('concern', [('facts', 0, facts)] * bool(facts) + events, days)
         file = place.ask_file('assess', {'events': {type: place.date(day) for type, day in events}}, days)
         self.assert_same([as_json(place.ask_record('concern', events, days)), file], 'summary', 'urgency')
         self.assertGreaterEqual(handle.summary.is_danger(), result.summary.is_danger())

@@ -84,7 +84,7 @@ function addAdvice(error, record, {present, facts, events}, fill) {
     if (!advice)
         return error;
     if (isOurs)
-        return GLib.Error.new_literal(error.domain, error.code, `${advice}\n${error.message}`);
+        return Object.assign(GLib.Error.new_literal(error.domain, error.code, `${advice}\n${error.message}`), {nick: error.nick});
     error.message = `${advice}\n${error.message}`;
     return error;
 }
