@@ -108,6 +108,8 @@ void safeguard_report_add_returns (const SafeguardReportMaking *self);
 void safeguard_report_add_money (const SafeguardReportMaking *self);
 void safeguard_report_add_meetings (const SafeguardReportMaking *self);
 void safeguard_report_add_attendance (const SafeguardReportMaking *self);
+/* Whether a meeting in the year has an attendee who could be from an agency that seems absent. */
+gboolean safeguard_report_may_hide_absence (const SafeguardYearlyReport *self);
 void safeguard_report_add_oversight (const SafeguardReportMaking *self);
 /* Adds its tables to that section. */
 void safeguard_report_add_ended_disputes (const SafeguardReportMaking *self);

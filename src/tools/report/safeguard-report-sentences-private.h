@@ -17,6 +17,7 @@ typedef struct
   const GPtrArray *row_ids; /* or NULL */
   double cash;              /* the contributions in the public table "statement", or NAN */
   const char *notified_in_time, *reviewed_in_time; /* as in the table "reviews" */
+  gboolean may_hide_absence;                       /* so its attendance may be too high */
 } SafeguardPublicTable;
 
 /* The number of rows, without any total. */

@@ -244,6 +244,24 @@ add_lost_cells (Index *self, const SafeguardYearRecords *records)
     }
 }
 
+/* Like a lost cell, an attendee with no agency puts the totals in doubt until it is corrected. */
+static void
+add_unclear_meetings (Index *self, const SafeguardYearRecords *records)
+{
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, records->meetings)
+    {
+      if (!meeting->may_hide_absence)
+        continue;
+
+      g_autofree char *place = safeguard_cell_place_to_text (&meeting->at);
+      char *reason = g_strdup_printf ("%s has an attendee with no agency", place);
+
+      g_ptr_array_add (self->texts, reason);
+      add_to_kind (self, "attendance", (SafeguardYearGuess){reason, .is_lost_cell = TRUE});
+      return;
+    }
+}
+
 /* Replaces @list with a copy if any table of @kind has a guess. Returns the length of the copy,
  * or 0. */
 static guint
@@ -341,6 +359,7 @@ get_index (const SafeguardYearRecords *records)
       add_questions (self, records);
       self->has_guesses = g_hash_table_size (self->kinds) > 0;
       add_lost_cells (self, records);
+      add_unclear_meetings (self, records);
       make_cautious (self, records);
       cache->free_index = index_free;
       g_once_init_leave (&cache->index, self);
