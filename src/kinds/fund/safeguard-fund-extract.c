@@ -26,7 +26,7 @@ safeguard_fund_record_take_extract (SafeguardAreaRecord *record,
                                     .at = now,
                                     .history = safeguard_area_record_peek_history (record)};
   g_autoptr (SafeguardFund) fund
-      = policy != NULL ? safeguard_fund_post (&context, NULL, NULL, error) : NULL;
+      = policy != NULL ? safeguard_fund_post_for_import (&context, error) : NULL;
 
   return fund != NULL ? safeguard_fund_take_extract (fund, SAFEGUARD_RECORD (record), extract,
                                                      recorded, error)

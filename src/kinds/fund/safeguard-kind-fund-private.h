@@ -28,6 +28,8 @@ SafeguardFund *safeguard_fund_post (const SafeguardContext *context,
                                     SafeguardPolicy **chosen,
                                     guint *choice,
                                     GError **error);
+/* The same, for a fund that will take new events, which may be from unlisted payers. */
+SafeguardFund *safeguard_fund_post_for_import (const SafeguardContext *context, GError **error);
 /* Gives @error the field of @event as its path, and returns FALSE. */
 gboolean safeguard_fund_blame_field (SafeguardEvent *event, GError **error);
 

@@ -7,6 +7,7 @@
 #include "safeguard-outlook-private.h"
 #include "safeguard-unused-events-private.h"
 #include "safeguard-fund-names-private.h"
+#include "safeguard-unlisted-payers-private.h"
 
 static SafeguardFields *
 describe (const SafeguardContext *context, const char *name, GError **error)
@@ -66,8 +67,9 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
 
   SafeguardFunding *rules = safeguard_policy_get_funding (policy, NULL);
   SafeguardFundRuling *statement = safeguard_fund_ruling_new (rules, fund, year, context->at);
+  g_autoptr (SafeguardFunding) for_any_payer = safeguard_funding_allow_unlisted_payers (rules);
 
-  safeguard_fund_query_moved_payers (statement, context->history, rules, fund);
+  safeguard_fund_query_moved_payers (statement, context->history, for_any_payer, fund);
   safeguard_result_take_part (result, statement);
   safeguard_fund_warn_strays (result);
 
