@@ -71,6 +71,29 @@ safeguard_office_is_number (const char *text)
   return at[strspn (at, "%)* ")] == '\0';
 }
 
+gboolean
+safeguard_office_read_signed (const char *text, double *number)
+{
+  if (!safeguard_office_is_number (text))
+    return FALSE;
+
+  const char *digits = strpbrk (text, DIGITS);
+  g_autoptr (GString) marks = g_string_new (NULL);
+
+  for (const char *c = text; *c != '\0'; c++)
+    if (strchr ("()<>-+", *c) != NULL)
+      g_string_append_c (marks, *c);
+
+  gboolean is_negative = g_str_equal (marks->str, "-") || g_str_equal (marks->str, "()");
+
+  if (!is_negative && strpbrk (marks->str, "()-") != NULL)
+    return FALSE;
+  read_number (digits, number);
+  *number *= is_negative ? -1 : 1;
+
+  return TRUE;
+}
+
 int
 safeguard_office_read_count (const char *text)
 {
