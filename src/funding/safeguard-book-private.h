@@ -30,6 +30,7 @@ typedef struct
   gint64 pence;
   gint64 paid;
   gint64 released;
+  gint64 paid_at_close; /* @paid when all the rest was released, or 0 */
   SafeguardMoment moment;
 } SafeguardCommitment;
 
@@ -251,7 +252,8 @@ SafeguardSpendingCase *
 safeguard_book_find_case (const SafeguardBook *self, const char *id, GError **error);
 SafeguardCommitment *
 safeguard_book_find_commitment (const SafeguardBook *self, const char *id, GError **error);
-/* The part of a commitment that has not been paid or released. */
+/* The part of a commitment that has not been paid or released. After a release in full, a refund
+ * does not add to it. */
 gint64 safeguard_commitment_rest (const SafeguardCommitment *commitment);
 
 /* The fund's balance, commitments and unpaid pledges. */

@@ -42,6 +42,16 @@ safeguard_book_find_commitment (const SafeguardBook *self, const char *id, GErro
 gint64
 safeguard_commitment_rest (const SafeguardCommitment *commitment)
 {
+  gint64 paid = MAX (commitment->paid, commitment->paid_at_close);
+
+  return MAX (commitment->pence - paid - commitment->released, 0);
+}
+
+/* The most that can still be paid or released. It includes a refund after a release in full,
+ * because the payment may be made again, and stored funds have releases of such refunds. */
+static gint64
+get_unspent (const SafeguardCommitment *commitment)
+{
   return MAX (commitment->pence - commitment->paid - commitment->released, 0);
 }
 
@@ -354,7 +364,7 @@ static gboolean
 take_release (SafeguardBook *self, SafeguardFundAct *act, GError **error)
 {
   SafeguardCommitment *found = safeguard_book_find_commitment (self, act->target, error);
-  gint64 rest = found != NULL ? safeguard_commitment_rest (found) : 0;
+  gint64 rest = found != NULL ? get_unspent (found) : 0;
   gint64 pence = act->pence > 0 ? act->pence : rest;
 
   if (found == NULL)
@@ -373,9 +383,12 @@ take_release (SafeguardBook *self, SafeguardFundAct *act, GError **error)
     }
   if (!safeguard_book_move (
           self, act, safeguard_funding_get_heading (self->funding, (guint)found->heading)->id,
-          self->committed[found->heading], self->commitments, pence, error))
+          self->committed[found->heading], self->commitments,
+          MIN (pence, safeguard_commitment_rest (found)), error))
     return FALSE;
   found->released += pence;
+  if (pence == rest)
+    found->paid_at_close = found->paid;
 
   return TRUE;
 }
@@ -417,7 +430,7 @@ take_payment (SafeguardBook *self, SafeguardFundAct *act, GError **error)
       if (found == NULL)
         return FALSE;
       heading = heading < 0 ? found->heading : heading;
-      rest = safeguard_commitment_rest (found);
+      rest = get_unspent (found);
     }
   if (heading < 0)
     {
@@ -437,9 +450,11 @@ take_payment (SafeguardBook *self, SafeguardFundAct *act, GError **error)
   except_payment (self, act, found, rest);
   if (found != NULL)
     {
-      safeguard_book_move_too (self, act, self->committed[found->heading], self->commitments,
-                               MIN (rest, act->pence));
+      gint64 before = safeguard_commitment_rest (found);
+
       found->paid += act->pence;
+      safeguard_book_move_too (self, act, self->committed[found->heading], self->commitments,
+                               before - safeguard_commitment_rest (found));
     }
 
   return TRUE;

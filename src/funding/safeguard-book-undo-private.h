@@ -11,6 +11,7 @@ typedef struct
   SafeguardFunding *funding;
   SafeguardFacts *answers; /* of the business case that it tests; or NULL */
   SafeguardDayNumber review_started;
+  gint64 released, paid_at_close; /* of the commitment that it releases */
   guint32 n_accounts;
   guint first_change, end_change; /* of the partners' accounts */
   gboolean adds_names;

@@ -32,6 +32,14 @@ find_started (const SafeguardBook *self, const SafeguardFundAct *act)
              : NULL;
 }
 
+static SafeguardCommitment *
+find_released (const SafeguardBook *self, const SafeguardFundAct *act)
+{
+  return act->type == SAFEGUARD_FUND_RELEASED
+             ? safeguard_book_find_commitment (self, act->target, NULL)
+             : NULL;
+}
+
 gboolean
 safeguard_book_try (SafeguardBook *self, SafeguardEvent *event, SafeguardUndo *undo, GError **error)
 {
@@ -48,6 +56,11 @@ safeguard_book_try (SafeguardBook *self, SafeguardEvent *event, SafeguardUndo *u
     undo->answers = safeguard_facts_copy (find_tested (self, act)->facts);
   if (find_started (self, act) != NULL)
     undo->review_started = find_started (self, act)->started;
+  if (find_released (self, act) != NULL)
+    {
+      undo->released = find_released (self, act)->released;
+      undo->paid_at_close = find_released (self, act)->paid_at_close;
+    }
   if (undo->adds_names)
     safeguard_book_extend (self, funding);
   if (safeguard_book_take (self, act, error))
@@ -77,8 +90,6 @@ undo_entry (SafeguardBook *self, SafeguardFundAct *act, guint32 entry)
       safeguard_book_follow_up (self, act, g_hash_table_lookup (self->entry_acts, original),
                                 -pence);
     }
-  else if (act->type == SAFEGUARD_FUND_RELEASED)
-    safeguard_book_find_commitment (self, act->target, NULL)->released -= pence;
   else
     safeguard_book_follow_up (self, act, act, -pence);
 }
@@ -107,6 +118,11 @@ undo_act (SafeguardBook *self, SafeguardUndo *undo)
     self->ledger->locked[act->first_quarter + i]--;
   if (find_started (self, act) != NULL)
     find_started (self, act)->started = undo->review_started;
+  if (find_released (self, act) != NULL)
+    {
+      find_released (self, act)->released = undo->released;
+      find_released (self, act)->paid_at_close = undo->paid_at_close;
+    }
   if (undo->answers != NULL)
     {
       safeguard_facts_free (find_tested (self, act)->facts);
