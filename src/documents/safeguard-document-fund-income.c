@@ -42,16 +42,6 @@ typedef struct
   gint64 budget, received, forecast;
 } Income;
 
-static gboolean
-has_contributions (const SafeguardFunding *funding, guint heading)
-{
-  for (guint i = 0; i < funding->contributors->len; i++)
-    if (safeguard_funding_get_contributor (funding, i)->heading == (int)heading)
-      return TRUE;
-
-  return safeguard_funding_takes_contributions (funding, (int)heading, SAFEGUARD_NO_CONTRIBUTOR);
-}
-
 /* A subtotal adds only the part of its own budget or forecast that its headings do not have. */
 static void
 add_heading (Income *sum, const SafeguardOutlook *outlook, guint heading)
@@ -84,7 +74,7 @@ sum_contributions (const SafeguardOutlook *outlook)
 
   for (guint i = 0; i < outlook->funding->headings->len; i++)
     if (safeguard_funding_get_heading (outlook->funding, i)->kind == SAFEGUARD_ACCOUNT_INCOME
-        && has_contributions (outlook->funding, i))
+        && safeguard_funding_heading_has_contributions (outlook->funding, i))
       add_heading (&sum, outlook, i);
 
   return sum;
@@ -123,7 +113,8 @@ safeguard_composer_add_income (SafeguardComposer *self, const SafeguardOutlook *
       const SafeguardHeading *heading = safeguard_funding_get_heading (outlook->funding, i);
       Income one = {0};
 
-      if (heading->kind != SAFEGUARD_ACCOUNT_INCOME || has_contributions (outlook->funding, i))
+      if (heading->kind != SAFEGUARD_ACCOUNT_INCOME
+          || safeguard_funding_heading_has_contributions (outlook->funding, i))
         continue;
       add_heading (&one, outlook, i);
       put_income (table, outlook, safeguard_composer_capitalise (self, heading->name), one);

@@ -5,6 +5,7 @@
 
 #include "safeguard-list-private.h"
 #include "safeguard-grants-private.h"
+#include "safeguard-reserves-private.h"
 #include "safeguard-area-partnership-private.h"
 
 #define MAX_EXCEPTIONS 40
@@ -142,7 +143,9 @@ add_bullets (SafeguardComposer *self, const GPtrArray *findings)
 
 /* The position, the estimate, and anything in the later sections that needs a decision. */
 static void
-add_summary (SafeguardComposer *self, const SafeguardOutlook *outlook)
+add_summary (SafeguardComposer *self,
+             const SafeguardOutlook *outlook,
+             const SafeguardNextBudget *next)
 {
   g_autoptr (SafeguardSummary) summary
       = safeguard_ruling_get_summary (SAFEGUARD_RULING (outlook->statement));
@@ -166,6 +169,7 @@ add_summary (SafeguardComposer *self, const SafeguardOutlook *outlook)
     safeguard_paper_add_bullet (
         self->paper, safeguard_composer_fill (self, "estimate-includes-unpaid", "amount",
                                               format_amount (self, outlook->forecast.unpaid)));
+  safeguard_paper_add_bullet (self->paper, safeguard_composer_describe_gap (self, next));
   for (guint topic = SAFEGUARD_OUTLOOK_CUTS; topic <= SAFEGUARD_OUTLOOK_RESERVE; topic++)
     for (guint i = 0; i < outlook->findings[topic]->len; i++)
       {
@@ -271,6 +275,33 @@ add_section (SafeguardComposer *self,
 }
 
 static void
+add_each_reserve (SafeguardComposer *self, const SafeguardOutlook *outlook)
+{
+  static const SafeguardListingColumn columns[] = {
+      {"reserve", "reserve-name", SAFEGUARD_COLUMN_TEXT, FALSE},
+      {"opening", "reserve-opening", SAFEGUARD_COLUMN_PENCE, FALSE},
+      {"closing", "reserve-closing", SAFEGUARD_COLUMN_PENCE, FALSE},
+      {0},
+  };
+  SafeguardListing *table = safeguard_composer_new_table (self, "each-reserve", columns);
+
+  for (guint i = 0; i < outlook->funding->reserves->len; i++)
+    {
+      const char *name = safeguard_funding_get_reserve (outlook->funding, i)->name;
+      SafeguardHolding opening
+          = safeguard_statement_get_holding (outlook->book, i, outlook->year - 1);
+      SafeguardHolding closing = safeguard_statement_get_holding (outlook->book, i, outlook->year);
+
+      if (!closing.is_recorded)
+        continue;
+      safeguard_listing_put_text (table, safeguard_composer_capitalise (self, name));
+      safeguard_listing_put_pence (table, !opening.is_overdrawn, opening.pence);
+      safeguard_listing_put_pence (table, !closing.is_overdrawn, closing.pence);
+    }
+  safeguard_paper_take_table (self->paper, table);
+}
+
+static void
 add_reserve (SafeguardComposer *self, const SafeguardOutlook *outlook)
 {
   SafeguardReserveYear reserves = safeguard_statement_get_reserves (outlook->book, outlook->year);
@@ -286,6 +317,7 @@ add_reserve (SafeguardComposer *self, const SafeguardOutlook *outlook)
       add_amount (self, table, "reserve-drawn", TRUE, reserves.drawn);
       add_amount (self, table, "reserve-closing", !reserves.is_closing_unknown, reserves.closing);
       safeguard_paper_take_table_with_total (self->paper, table);
+      add_each_reserve (self, outlook);
     }
   if (!outlook->cover.is_known && outlook->cover.n_reviews == 0)
     safeguard_composer_add_paragraph (self, "reserve-prompt");
@@ -368,10 +400,11 @@ compose (SafeguardComposer *self)
 {
   SafeguardFundRuling *statement = safeguard_result_get_fund (self->result);
   g_autoptr (SafeguardOutlook) outlook = safeguard_outlook_new (statement, NULL);
+  SafeguardNextBudget next = safeguard_next_budget_get (outlook);
 
   safeguard_paper_set_title (self->paper,
                              safeguard_composer_fill (self, "title", "year", statement->year_text));
-  add_summary (self, outlook);
+  add_summary (self, outlook, &next);
   add_budget (self, outlook);
   add_balance (self, statement);
   safeguard_composer_add_income (self, outlook);
@@ -380,7 +413,10 @@ compose (SafeguardComposer *self)
   add_grants (self, outlook);
   add_section (self, 1, "forecast", outlook, SAFEGUARD_OUTLOOK_METHOD);
   add_reserve (self, outlook);
-  add_next_year (self, outlook);
+  safeguard_composer_add_next_budget (self, outlook, &next);
+  /* Partners that have already promised need no proposal. */
+  if (outlook->proposal.year != 0 || !next.has_promises)
+    add_next_year (self, outlook);
   add_exceptions (self, statement);
   safeguard_composer_add_heading (self, 1, "approval");
   safeguard_composer_add_field (self, "prepared-by", safeguard_composer_text (self, "name-prompt"));

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "safeguard-composer-private.h"
-#include "safeguard-outlook-private.h"
+#include "safeguard-next-budget-private.h"
 
 /* Gives one of the result's tables the document's headings, and takes out its details. Each of the
  * @n pairs in @wording is the id of a column and the id of its heading. */
@@ -11,7 +11,14 @@ void safeguard_composer_reword_table (SafeguardComposer *self,
                                       const char *const (*wording)[2],
                                       guint n);
 
-/* Two sections of the fund's statement. */
+/* Sections of the fund's statement. */
 void safeguard_composer_add_income (SafeguardComposer *self, const SafeguardOutlook *outlook);
 void safeguard_composer_add_contributions (SafeguardComposer *self,
                                            const SafeguardOutlook *outlook);
+/* Adds nothing if next year has no budget and no promise. */
+void safeguard_composer_add_next_budget (SafeguardComposer *self,
+                                         const SafeguardOutlook *outlook,
+                                         const SafeguardNextBudget *next);
+/* A sentence that compares the budget with the promises, or NULL unless both are recorded. */
+const char *safeguard_composer_describe_gap (SafeguardComposer *self,
+                                             const SafeguardNextBudget *next);

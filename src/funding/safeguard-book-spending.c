@@ -55,6 +55,15 @@ get_unspent (const SafeguardCommitment *commitment)
   return MAX (commitment->pence - commitment->paid - commitment->released, 0);
 }
 
+/* The id of an imported row or a commitment means nothing to a reader. (transfer full) */
+static char *
+name_act (const SafeguardBook *self, const SafeguardFundAct *act)
+{
+  return act->source_hash != 0 || act->type == SAFEGUARD_FUND_COMMITTED
+             ? g_strdup (safeguard_book_name_subject (self, act))
+             : safeguard_fund_act_describe (act);
+}
+
 void
 safeguard_book_except_act (SafeguardBook *self,
                            const SafeguardFundAct *act,
@@ -62,9 +71,7 @@ safeguard_book_except_act (SafeguardBook *self,
                            const char *clause,
                            const char *other)
 {
-  /* The id of an imported row means nothing to a reader. */
-  g_autofree char *what = act->source_hash != 0 ? g_strdup (safeguard_book_name_subject (self, act))
-                                                : safeguard_fund_act_describe (act);
+  g_autofree char *what = name_act (self, act);
   g_autofree char *when = safeguard_moment_to_text (&act->moment);
 
   safeguard_book_except (
