@@ -149,8 +149,9 @@ class PageTest(unittest.TestCase):
             for year in ('2024-25', '2025-26') if one['Kind'] != 'Percent' else ():
                 quarters = [one[f'{year} Q{n}'] for n in ((1, 2, 3, 4) if one['Kind'] == 'Number' else (4,))]
                 whole = sum(map(int, quarters)) if all(map(str.isdigit, quarters)) else None
+                unknown = '*' if all(text.isdigit() or text == '<5' for text in quarters) else ''
                 self.assertEqual(shown[one['Indicator']][year],
-                                 '' if whole is None else '*' if 1 <= whole <= 5 else f'{whole:,}')
+                                 unknown if whole is None else '*' if 1 <= whole <= 5 else f'{whole:,}')
                 recounted += whole is not None
         self.assertGreater(recounted, 15)
 

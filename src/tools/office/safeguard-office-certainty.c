@@ -337,7 +337,7 @@ safeguard_office_record_columns (SafeguardOffice *self, SafeguardOfficeTable *ta
           .reason = safeguard_office_keep (self, doubt),
           .samples = list_samples (self, table, column),
           .is_harmless = doubt != NULL && !column->is_asked && !table->is_guessed,
-          .is_series = column->is_series,
+          .is_series = column->is_series || column->is_counted,
           .is_deciding = field != NULL
                          && (field->importance == SAFEGUARD_FIELD_DECIDES
                              || (column->is_asked && field->has_many)),

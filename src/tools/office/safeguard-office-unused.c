@@ -23,7 +23,7 @@ is_accounted_for (SafeguardOffice *self,
                   const SafeguardOfficeTable *table,
                   const SafeguardOfficeColumn *column)
 {
-  if (column->is_mapped || column->is_series)
+  if (column->is_mapped || column->is_series || column->is_counted)
     return TRUE;
   if (!safeguard_office_column_is (column, "other"))
     return column->field != NULL;
