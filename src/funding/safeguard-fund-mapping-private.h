@@ -14,6 +14,14 @@ typedef enum
   SAFEGUARD_MINUS_UNKNOWN,
 } SafeguardMinus;
 
+/* What to do with a workbook's hidden rows and sheets. */
+typedef enum
+{
+  SAFEGUARD_HIDDEN_NOT_SAID, /* they are read, with a warning */
+  SAFEGUARD_HIDDEN_READ,
+  SAFEGUARD_HIDDEN_LEAVE_OUT,
+} SafeguardHidden;
+
 typedef struct
 {
   char *id;   /* as the mapping calls it */
@@ -51,6 +59,7 @@ struct _SafeguardFundMapping
   SafeguardDocument *document;
   char *source;
   char *sheet; /* of a workbook; NULL for the only one that has the columns */
+  SafeguardHidden hidden;
   const char *encoding;
   char delimiter;
   gint64 skip;
@@ -73,3 +82,5 @@ SafeguardFundMapping *safeguard_fund_mapping_compile (SafeguardDocument *documen
 gboolean safeguard_fund_mapping_is_filled (gpointer mapping);
 /* Which way the money goes in an event of that type; FALSE if an extract has no such events. */
 gboolean safeguard_fund_mapping_find_money (const char *type, SafeguardMoney *money);
+/* The position of the column with this id, or -1. */
+int safeguard_fund_mapping_find_column (const SafeguardFundMapping *self, const char *id);

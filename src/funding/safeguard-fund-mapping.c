@@ -26,6 +26,7 @@ static const char *const delimiters[] = {"comma", "semicolon", "tab", "bar", NUL
 static const char *const signs[] = {"positive", "negative", NULL};
 static const char *const minus_on[] = {"none", "debits", "credits", "both", NULL};
 static const char *const otherwise[] = {"refuse", "leave-out", NULL};
+static const char *const hidden[] = {"read", "leave-out", NULL};
 static const char *const match_kinds[] = {"is", "begins", "contains", NULL};
 static const char *const ways[] = {"in", "out", NULL};
 /* What a row, and not its rule, says. */
@@ -103,8 +104,8 @@ safeguard_fund_mapping_find_money (const char *type, SafeguardMoney *money)
 
 /* --- columns */
 
-static int
-find_column (const SafeguardFundMapping *self, const char *id)
+int
+safeguard_fund_mapping_find_column (const SafeguardFundMapping *self, const char *id)
 {
   for (guint i = 0; i < self->columns->len; i++)
     if (strcmp (g_array_index (self->columns, SafeguardMappingColumn, i).id, id) == 0)
@@ -139,12 +140,12 @@ compile_columns (SafeguardFundMapping *self, const SafeguardNode *root, Safeguar
       self->has_numbers = self->has_numbers && is_number (column.name);
     }
   safeguard_node_require (map, "date", log);
-  self->date = find_column (self, "date");
-  self->amount = find_column (self, "amount");
-  self->debit = find_column (self, "debit");
-  self->credit = find_column (self, "credit");
-  self->currency = find_column (self, "currency");
-  self->direction = find_column (self, "direction");
+  self->date = safeguard_fund_mapping_find_column (self, "date");
+  self->amount = safeguard_fund_mapping_find_column (self, "amount");
+  self->debit = safeguard_fund_mapping_find_column (self, "debit");
+  self->credit = safeguard_fund_mapping_find_column (self, "credit");
+  self->currency = safeguard_fund_mapping_find_column (self, "currency");
+  self->direction = safeguard_fund_mapping_find_column (self, "direction");
   by_amount = self->amount >= 0 && self->debit < 0 && self->credit < 0;
   by_sides = self->amount < 0 && self->debit >= 0 && self->credit >= 0;
   if (!by_amount && !by_sides)
@@ -177,7 +178,7 @@ read_column (const SafeguardFundMapping *self,
              const char *id,
              SafeguardIssueLog *log)
 {
-  int column = id != NULL ? find_column (self, id) : -1;
+  int column = id != NULL ? safeguard_fund_mapping_find_column (self, id) : -1;
 
   if (id != NULL && column < 0)
     safeguard_node_complain (node, log, SAFEGUARD_ERROR_UNKNOWN_COLUMN, NULL,
@@ -359,6 +360,9 @@ compile_head (SafeguardFundMapping *self, const SafeguardNode *root, SafeguardIs
   self->source
       = g_strdup (safeguard_node_as_id (safeguard_node_require (root, "source", log), log));
   self->sheet = g_strdup (safeguard_node_as_text (safeguard_node_get (root, "sheet"), log));
+  if (safeguard_node_get (root, "hidden") != NULL)
+    self->hidden = read_choice (root, "hidden", hidden, log) == 1 ? SAFEGUARD_HIDDEN_LEAVE_OUT
+                                                                  : SAFEGUARD_HIDDEN_READ;
   self->encoding = read_choice (root, "encoding", encodings, log) == 1 ? "WINDOWS-1252" : "UTF-8";
   self->delimiter = ",;\t|"[read_choice (root, "delimiter", delimiters, log)];
   self->says_sign = safeguard_node_get (root, "money-in") != NULL;

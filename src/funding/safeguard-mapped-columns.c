@@ -143,6 +143,13 @@ find_names (SafeguardMappedColumns *self, guint from, GError **error)
   Search search = {self, NULL, 0};
   int place = safeguard_heading_find (self->extract, from, fit_names, &search);
 
+  if (place < 0 && search.most > 0)
+    {
+      guint last = safeguard_extract_get_n_rows (self->extract) - 1;
+
+      self->n_found
+          = search.best != safeguard_extract_get_row (self->extract, last) ? search.most : 0;
+    }
   if (place < 0)
     return search.most > 0 && !is_data (self, search.best)
                ? reject_column (self, search.best, error)

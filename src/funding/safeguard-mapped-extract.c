@@ -215,15 +215,20 @@ read_rows (SafeguardMappedExtract *self, GError **error)
       if (self->rows->len == MAX_ROWS)
         return reject_number (self, error);
       safeguard_mapped_row_read (&mapped, &self->columns, row);
+      safeguard_mapped_extract_settle_hidden (self, &mapped);
       g_array_append_val (self->rows, mapped);
     }
   safeguard_mapped_extract_settle_total (self);
   settle_refunds (self);
+  safeguard_mapped_extract_explain_display (self);
   for (guint i = 0; i < self->rows->len; i++)
     {
       SafeguardMappedRow *row = &g_array_index (self->rows, SafeguardMappedRow, i);
+      gboolean is_accepted = row->issue == NULL && row->rule != NULL;
+      /* A hidden row may have been imported before, and must not seem to be missing. */
+      gboolean may_be_known = row->unsure || (row->is_hidden_out && row->pence > 0);
 
-      if (row->unsure || (row->issue == NULL && row->rule != NULL))
+      if (is_accepted || may_be_known)
         safeguard_mapped_row_identify (row, &self->columns);
     }
 
@@ -280,10 +285,11 @@ safeguard_fund_mapping_read (const SafeguardFundMapping *self,
 
   mapped->rows = g_array_new (FALSE, FALSE, sizeof (SafeguardMappedRow));
   g_array_set_clear_func (mapped->rows, (GDestroyNotify)clear_row);
-  mapped->extract = safeguard_fund_mapping_is_workbook (bytes)
-                        ? safeguard_fund_mapping_read_workbook (self, name, bytes, error)
-                        : safeguard_extract_read (name, text != NULL ? text : "", length,
-                                                  self->encoding, self->delimiter, error);
+  mapped->extract
+      = safeguard_fund_mapping_is_workbook (bytes)
+            ? safeguard_fund_mapping_read_workbook (self, name, bytes, &mapped->sheet, error)
+            : safeguard_extract_read (name, text != NULL ? text : "", length, self->encoding,
+                                      self->delimiter, error);
   if (mapped->extract == NULL)
     return NULL;
   if (!find_columns (mapped, self, &failure)
@@ -300,6 +306,7 @@ void
 safeguard_mapped_extract_free (SafeguardMappedExtract *self)
 {
   safeguard_mapped_columns_clear (&self->columns);
+  safeguard_mapped_sheet_clear (&self->sheet);
   g_array_unref (self->rows);
   g_clear_pointer (&self->extract, safeguard_extract_free);
   g_free (self);

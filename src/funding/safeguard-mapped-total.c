@@ -23,29 +23,47 @@ read_amount (const SafeguardMappedColumns *columns, const SafeguardExtractRow *r
              : -ABS (pounds.pence);
 }
 
+/* The rows that a total may add up. In a filtered workbook, it may have only those that are shown.
+ */
+typedef struct
+{
+  guint n_rows;
+  gboolean only_shown;
+} Above;
+
+static const SafeguardExtractRow *
+get_above (const SafeguardMappedExtract *self, Above above, guint position)
+{
+  const SafeguardMappedRow *row = &g_array_index (self->rows, SafeguardMappedRow, position);
+
+  return above.only_shown && row->is_hidden ? NULL : row->row;
+}
+
 static gint64
-add_up_column (const SafeguardMappedExtract *self, guint n_rows, int column)
+add_up_column (const SafeguardMappedExtract *self, Above above, int column)
 {
   gint64 sum = 0;
 
-  for (guint i = 0; i < n_rows; i++)
-    sum = safeguard_pence_add (
-        sum, read_amount (&self->columns, g_array_index (self->rows, SafeguardMappedRow, i).row,
-                          column));
+  for (guint i = 0; i < above.n_rows; i++)
+    if (get_above (self, above, i) != NULL)
+      sum = safeguard_pence_add (sum,
+                                 read_amount (&self->columns, get_above (self, above, i), column));
 
   return sum;
 }
 
 /* The money in less the money out. */
 static gint64
-add_up_net (const SafeguardMappedExtract *self, guint n_rows)
+add_up_net (const SafeguardMappedExtract *self, Above above)
 {
   gint64 sum = 0;
 
-  for (guint i = 0; i < n_rows; i++)
+  for (guint i = 0; i < above.n_rows; i++)
     {
-      SafeguardMappedRow row = {.row = g_array_index (self->rows, SafeguardMappedRow, i).row};
+      SafeguardMappedRow row = {.row = get_above (self, above, i)};
 
+      if (row.row == NULL)
+        continue;
       if (safeguard_mapped_row_read_amount (&row, &self->columns, row.row, NULL))
         sum = safeguard_pence_add (sum, row.money == SAFEGUARD_MONEY_IN ? row.pence : -row.pence);
     }
@@ -54,6 +72,12 @@ add_up_net (const SafeguardMappedExtract *self, guint n_rows)
 }
 
 /* A label such as "Total" is not a date, a reference or a code. */
+static gboolean
+is_label (const char *folded)
+{
+  return strstr (folded, "total") != NULL && strpbrk (folded, "0123456789") == NULL;
+}
+
 static gboolean
 is_anonymous (const SafeguardMappedColumns *columns, const SafeguardMappedRow *row)
 {
@@ -69,7 +93,7 @@ is_anonymous (const SafeguardMappedColumns *columns, const SafeguardMappedRow *r
       if (!g_strv_contains (ids, g_array_index (all, SafeguardMappingColumn, i).id)
           || *text == '\0')
         continue;
-      if (strstr (text, "total") == NULL || strpbrk (text, "0123456789") != NULL)
+      if (!is_label (text))
         return FALSE;
       has_label = TRUE;
     }
@@ -77,32 +101,23 @@ is_anonymous (const SafeguardMappedColumns *columns, const SafeguardMappedRow *r
   return has_label || !safeguard_mapped_row_has_reference (row, columns);
 }
 
-static void
-reject (const SafeguardMappedColumns *columns, SafeguardMappedRow *row, gint64 own, gint64 sum)
+/* A row's amount beside the sum of those above. The figures are those of the first column that
+ * differs. */
+typedef struct
 {
-  g_autofree char *own_text = safeguard_pence_to_text (own);
-  g_autofree char *sum_text = safeguard_pence_to_text (sum);
-  g_autoptr (GError) error = NULL;
+  gboolean has_amount, is_equal;
+  gint64 own, sum;
+} Comparison;
 
-  safeguard_mapped_columns_refuse (
-      columns, row->row, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, columns->mapping->date,
-      "If it is a payment, enter its date. If it is a total, check that no row is missing, and "
-      "then delete it.",
-      &error, "this row has no date. Its amount is %s, but the rows above add up to %s", own_text,
-      sum_text);
-  g_set_object (&row->issue, safeguard_error_peek_issue (error));
-}
-
-static void
-compare (SafeguardMappedExtract *self, guint position)
+static Comparison
+compare (const SafeguardMappedExtract *self, Above above)
 {
   const SafeguardFundMapping *mapping = self->columns.mapping;
   const int amounts[] = {mapping->amount, mapping->debit, mapping->credit};
-  SafeguardMappedRow *row = &g_array_index (self->rows, SafeguardMappedRow, position);
+  const SafeguardMappedRow *row = &g_array_index (self->rows, SafeguardMappedRow, above.n_rows);
   gint64 own = 0, sum = 0;
   guint n_amounts = 0;
 
-  /* The two figures are those of the first column that differs. */
   for (guint i = 0; i < G_N_ELEMENTS (amounts); i++)
     {
       gint64 pence = amounts[i] >= 0 ? read_amount (&self->columns, row->row, amounts[i]) : 0;
@@ -111,26 +126,78 @@ compare (SafeguardMappedExtract *self, guint position)
       if (pence == 0 || own != sum)
         continue;
       own = pence;
-      sum = add_up_column (self, position, amounts[i]);
-    }
-  if (n_amounts == 0)
-    {
-      safeguard_mapped_row_refuse (
-          row, &self->columns, SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
-          "this row has no date, and no amount that can be read",
-          "Delete the row, or add a rule to the mapping to leave it out. If it is a formula for "
-          "the total, you can instead open the file in a spreadsheet and save it again.");
-      return;
+      sum = add_up_column (self, above, amounts[i]);
     }
 
   /* Without signs in the amounts, one figure can be the difference between in and out. */
   gboolean may_be_net = n_amounts == 1 && (mapping->amount < 0 || self->columns.direction >= 0);
+  gboolean is_equal = own == sum || (may_be_net && ABS (own) == ABS (add_up_net (self, above)));
 
-  row->is_total = own == sum || (may_be_net && ABS (own) == ABS (add_up_net (self, position)));
+  return (Comparison){n_amounts > 0, n_amounts > 0 && is_equal, own, sum};
+}
+
+static void
+reject (const SafeguardMappedColumns *columns,
+        SafeguardMappedRow *row,
+        Comparison figures,
+        const char *remedy)
+{
+  g_autofree char *own_text = safeguard_pence_to_text (figures.own);
+  g_autofree char *sum_text = safeguard_pence_to_text (figures.sum);
+  g_autoptr (GError) error = NULL;
+
+  safeguard_mapped_columns_refuse (
+      columns, row->row, SAFEGUARD_ERROR_IMPOSSIBLE_DATE, columns->mapping->date, remedy, &error,
+      "this row has no date. Its amount is %s, but the rows above add up to %s", own_text,
+      sum_text);
+  g_set_object (&row->issue, safeguard_error_peek_issue (error));
+}
+
+static void
+settle_undated (SafeguardMappedExtract *self, guint position)
+{
+  SafeguardMappedRow *row = &g_array_index (self->rows, SafeguardMappedRow, position);
+  Comparison all = compare (self, (Above){position, FALSE});
+  Comparison shown = compare (self, (Above){position, TRUE});
+  gboolean leaves_out_hidden = self->columns.mapping->hidden == SAFEGUARD_HIDDEN_LEAVE_OUT;
+
+  row->is_total = all.is_equal || (shown.is_equal && leaves_out_hidden);
   if (row->is_total)
     g_clear_object (&row->issue);
+  else if (!all.has_amount)
+    safeguard_mapped_row_refuse (
+        row, &self->columns, SAFEGUARD_ERROR_IMPOSSIBLE_DATE,
+        "this row has no date, and no amount that can be read",
+        "Delete the row, or add a rule to the mapping to leave it out. If it is a formula for "
+        "the total, you can instead open the file in a spreadsheet and save it again.");
+  else if (shown.is_equal)
+    reject (&self->columns, row, all,
+            "It is the total of the rows that are not hidden. To import only those, put 'hidden: "
+            "leave-out' in the mapping. Otherwise delete the total.");
   else
-    reject (&self->columns, row, own, sum);
+    reject (
+        &self->columns, row, leaves_out_hidden ? shown : all,
+        "If it is a payment, enter its date. If it is a total, check that no row is missing, and "
+        "then delete it.");
+}
+
+static gboolean
+may_be_dated_total (const SafeguardMappedExtract *self, guint position)
+{
+  const SafeguardMappedRow *row = &g_array_index (self->rows, SafeguardMappedRow, position);
+  int column = safeguard_fund_mapping_find_column (self->columns.mapping, "code");
+  const char *code
+      = column >= 0 ? safeguard_mapped_columns_get (&self->columns, row->row, column) : "";
+  g_autofree char *folded = safeguard_text_fold (code);
+
+  if (*folded != '\0' && !is_label (folded))
+    return FALSE;
+  /* No row of a bank statement has a code, and it can have two equal payments. */
+  if (column < 0 && position < 2)
+    return FALSE;
+
+  return compare (self, (Above){position, FALSE}).is_equal
+         || compare (self, (Above){position, TRUE}).is_equal;
 }
 
 void
@@ -138,15 +205,19 @@ safeguard_mapped_extract_settle_total (SafeguardMappedExtract *self)
 {
   for (guint i = self->rows->len; i-- > 1;)
     {
-      const SafeguardMappedRow *row = &g_array_index (self->rows, SafeguardMappedRow, i);
+      SafeguardMappedRow *row = &g_array_index (self->rows, SafeguardMappedRow, i);
+      gboolean is_footer = row->issue == NULL && row->rule == NULL && row->day == 0;
+      gboolean is_undated
+          = row->issue != NULL
+            && safeguard_issue_get_code (row->issue) == SAFEGUARD_ERROR_IMPOSSIBLE_DATE;
 
       /* A footer that a rule leaves out is not the last row. */
-      if (row->issue == NULL && row->rule == NULL && row->day == 0)
+      if (is_footer || row->is_hidden_out)
         continue;
-      if (row->issue != NULL
-          && safeguard_issue_get_code (row->issue) == SAFEGUARD_ERROR_IMPOSSIBLE_DATE
-          && is_anonymous (&self->columns, row))
-        compare (self, i);
+      if (is_undated && is_anonymous (&self->columns, row))
+        settle_undated (self, i);
+      else if (row->issue == NULL && row->rule != NULL)
+        row->may_be_total = may_be_dated_total (self, i);
       return;
     }
 }

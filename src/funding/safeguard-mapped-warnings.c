@@ -3,6 +3,7 @@
  * both a row and a rule may name people. */
 #include "safeguard-mapped-private.h"
 
+#include "safeguard-outlook-private.h"
 #include "safeguard-queries-private.h"
 
 #include <string.h>
@@ -23,6 +24,20 @@ add_line (Lines *lines, const SafeguardMappedRow *row)
   lines->n++;
 }
 
+/* (transfer full) */
+static char *
+describe_lines (const Lines *lines)
+{
+  GString *text = g_string_new (lines->n == 1 ? "line" : "lines");
+
+  for (guint i = 0; i < MIN (lines->n, MAX_LINES); i++)
+    g_string_append_printf (text, "%s %u", i > 0 ? "," : "", lines->first[i]);
+  if (lines->n > MAX_LINES)
+    g_string_append_printf (text, " and %u more", lines->n - MAX_LINES);
+
+  return g_string_free (text, FALSE);
+}
+
 /* @rule counts from 1. It is 0 if the message names no rule. */
 static void
 report (const char *code, const Lines *lines, guint rule, GPtrArray *findings)
@@ -30,15 +45,11 @@ report (const char *code, const Lines *lines, guint rule, GPtrArray *findings)
   if (lines->n == 0)
     return;
 
-  g_autoptr (GString) text = g_string_new (lines->n == 1 ? "line" : "lines");
+  g_autofree char *text = describe_lines (lines);
   g_autofree char *number = g_strdup_printf ("%u", rule);
 
-  for (guint i = 0; i < MIN (lines->n, MAX_LINES); i++)
-    g_string_append_printf (text, "%s %u", i > 0 ? "," : "", lines->first[i]);
-  if (lines->n > MAX_LINES)
-    g_string_append_printf (text, " and %u more", lines->n - MAX_LINES);
-  g_ptr_array_add (findings, safeguard_finding_new (code, NULL, NULL, "lines", text->str, "rule",
-                                                    number, (char *)NULL));
+  g_ptr_array_add (findings, safeguard_finding_new (code, NULL, NULL, "lines", text, "rule", number,
+                                                    (char *)NULL));
 }
 
 /* A row of £0.00 is not stored, so only the import can say what it may replace. */
@@ -80,7 +91,7 @@ report_points (const SafeguardMappedExtract *self, GPtrArray *findings)
     for (guint j = 0; j < G_N_ELEMENTS (amounts); j++)
       {
         const SafeguardMappedRow *row = &g_array_index (self->rows, SafeguardMappedRow, i);
-        const char *text = amounts[j] >= 0 && row->pence > 0
+        const char *text = amounts[j] >= 0 && row->pence > 0 && !row->is_hidden_out
                                ? safeguard_mapped_columns_get (&self->columns, row->row, amounts[j])
                                : "";
         const char *point = strchr (text, '.');
@@ -92,6 +103,128 @@ report_points (const SafeguardMappedExtract *self, GPtrArray *findings)
       }
   if (has_whole)
     report ("import-point-may-be-thousands", &lines, 0, findings);
+}
+
+/* --- what the file shows, but was not taken as shown */
+
+typedef struct
+{
+  Lines lines;
+  gint64 in, out;
+} Hidden;
+
+static void
+add_hidden (Hidden *hidden, const SafeguardMappedRow *row)
+{
+  gint64 *sum = row->money == SAFEGUARD_MONEY_IN ? &hidden->in : &hidden->out;
+
+  add_line (&hidden->lines, row);
+  *sum = safeguard_pence_add (*sum, row->pence);
+}
+
+static void
+report_hidden (const char *code, const Hidden *hidden, GPtrArray *findings)
+{
+  if (hidden->lines.n == 0)
+    return;
+
+  g_autofree char *lines = describe_lines (&hidden->lines);
+  g_autofree char *rows
+      = g_strdup_printf ("%u hidden row%s", hidden->lines.n, hidden->lines.n == 1 ? "" : "s");
+  g_autofree char *in = safeguard_pence_to_text (hidden->in);
+  g_autofree char *out = safeguard_pence_to_text (hidden->out);
+
+  g_ptr_array_add (findings, safeguard_finding_new (code, NULL, NULL, "lines", lines, "rows", rows,
+                                                    "in", in, "out", out, (char *)NULL));
+}
+
+static void
+report_sheets (const char *code, const GPtrArray *names, GPtrArray *findings)
+{
+  if (names->len == 0)
+    return;
+
+  g_autofree char *text = safeguard_mapped_join_sheets (names);
+
+  g_ptr_array_add (findings,
+                   safeguard_finding_new (code, NULL, NULL, "sheets", text, (char *)NULL));
+}
+
+static void
+report_workbook (const SafeguardMappedExtract *self, GPtrArray *findings)
+{
+  const SafeguardMappedSheet *sheet = &self->sheet;
+
+  if (sheet->display == NULL)
+    return;
+  if (sheet->display->is_hidden && self->columns.mapping->hidden != SAFEGUARD_HIDDEN_READ)
+    g_ptr_array_add (findings, safeguard_finding_new ("import-hidden-sheet-read", NULL, NULL,
+                                                      "sheet", sheet->name, (char *)NULL));
+  report_sheets ("import-hidden-sheet-left-out", sheet->left_out, findings);
+  report_sheets ("import-sheet-skipped", sheet->incomplete, findings);
+}
+
+/* Matches "Balance b/f" or "Brought forward", but not "Conference brought forward to May". */
+#define BROUGHT_FORWARD                                                                            \
+  "(^\\W*|\\b(bal|balances?|surplus|deficit|underspend|overspend|reserves?|total)\\W+)"            \
+  "((brought|carried)\\W+(forward|fwd)|[bc]/f(wd)?|[bc]fwd)\\b"                                    \
+  "|\\bopening\\W+bal(ance)?\\b|\\bbal(ance)?\\W+(bf|forward|fwd)\\b"
+
+/* The description need not be one of the mapping's columns. */
+static gboolean
+is_spent_balance (const SafeguardMappedRow *row, const GRegex *words)
+{
+  SafeguardMoney money;
+
+  safeguard_fund_mapping_find_money (row->rule->type, &money);
+  for (guint i = 0; money == SAFEGUARD_MONEY_OUT && i < row->row->n_held; i++)
+    if (strpbrk (row->row->held[i], "BbCc") != NULL
+        && g_regex_match (words, row->row->held[i], 0, NULL))
+      return TRUE;
+
+  return FALSE;
+}
+
+/* These are given for rows that were imported before too, for as long as they count. */
+static void
+report_misread (const SafeguardMappedExtract *self,
+                const SafeguardImported *imported,
+                SafeguardFund *fund,
+                GPtrArray *findings)
+{
+  const SafeguardFundMapping *mapping = self->columns.mapping;
+  g_autoptr (GRegex) words = g_regex_new (BROUGHT_FORWARD, G_REGEX_CASELESS, 0, NULL);
+  g_autofree Lines *padded = g_new0 (Lines, mapping->rules->len + 1);
+  Hidden read = {0}, left_out = {0}, still_counted = {0};
+  Lines totals = {0}, balances = {0};
+
+  for (guint i = 0; i < self->rows->len; i++)
+    {
+      const SafeguardMappedRow *row = &g_array_index (self->rows, SafeguardMappedRow, i);
+      gboolean is_known = imported != NULL && safeguard_imported_has (imported, row);
+      gboolean was_removed = is_known && safeguard_imported_was_removed (imported, row, fund);
+
+      if (row->is_hidden_out)
+        add_hidden (is_known && !was_removed ? &still_counted : &left_out, row);
+      if (row->is_hidden_out || was_removed || row->issue != NULL)
+        continue;
+      add_line (&padded[safeguard_mapped_extract_find_padded_rule (self, row)], row);
+      if (row->rule == NULL)
+        continue;
+      if (row->is_hidden && mapping->hidden == SAFEGUARD_HIDDEN_NOT_SAID)
+        add_hidden (&read, row);
+      if (row->may_be_total)
+        add_line (&totals, row);
+      else if (is_spent_balance (row, words))
+        add_line (&balances, row);
+    }
+  report_hidden ("import-hidden-rows-read", &read, findings);
+  report_hidden ("import-hidden-rows-left-out", &left_out, findings);
+  report_hidden ("import-hidden-rows-still-count", &still_counted, findings);
+  for (guint rule = 1; rule <= mapping->rules->len; rule++)
+    report ("import-code-loses-zeros", &padded[rule], rule, findings);
+  report ("import-row-may-be-total", &totals, 0, findings);
+  report ("import-balance-spent", &balances, 0, findings);
 }
 
 void
@@ -112,6 +245,8 @@ safeguard_mapped_extract_add_warnings (const SafeguardMappedExtract *self,
       gboolean is_known = imported != NULL && safeguard_imported_has (imported, row);
       guint position;
 
+      if (row->is_hidden_out)
+        continue;
       if (row->is_total)
         add_line (&total, row);
       has_money_in |= row->pence > 0 && row->money == SAFEGUARD_MONEY_IN;
@@ -126,6 +261,8 @@ safeguard_mapped_extract_add_warnings (const SafeguardMappedExtract *self,
       if (row->reversal && row->written > 0 && row->rule->money != SAFEGUARD_MONEY_OUT)
         add_line (&reversals, row);
     }
+  report_workbook (self, findings);
+  report_misread (self, imported, fund, findings);
   for (guint i = 0; i < rules->len; i++)
     report ("import-matches-inside-word", &loose[i], i + 1, findings);
   if (!has_money_in && self->columns.mapping->amount >= 0 && self->columns.direction < 0)

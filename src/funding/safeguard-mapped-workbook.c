@@ -138,6 +138,7 @@ typedef struct
   GPtrArray *fitting;     /* the names of the sheets that have the columns, and rows under them */
   SafeguardExtract *best; /* the first of those, or otherwise the likeliest sheet */
   guint best_score;
+  SafeguardMappedSheet *chosen; /* describes @best */
 } Choice;
 
 enum
@@ -145,6 +146,7 @@ enum
   SCORE_EMPTY = 1,
   SCORE_HAS_ROWS,
   SCORE_HAS_SOME_COLUMNS,
+  SCORE_HAS_MOST_COLUMNS,
   SCORE_HAS_COLUMNS,
   SCORE_FITS,
 };
@@ -161,15 +163,20 @@ score (const SafeguardFundMapping *mapping, const SafeguardExtract *extract)
   if (has_columns)
     return columns.first < n_rows ? SCORE_FITS : SCORE_HAS_COLUMNS;
   if (safeguard_issue_get_path (safeguard_error_peek_issue (error)) != NULL)
-    return SCORE_HAS_SOME_COLUMNS;
+    return 2 * columns.n_found > mapping->columns->len ? SCORE_HAS_MOST_COLUMNS
+                                                       : SCORE_HAS_SOME_COLUMNS;
 
   return n_rows > 0 ? SCORE_HAS_ROWS : SCORE_EMPTY;
 }
 
 /* @workbook is NULL if the sheet already has its cells. */
 static gboolean
-try_sheet (Choice *self, SafeguardWorkbook *workbook, const SafeguardSheet *sheet, GError **error)
+try_sheet (Choice *self, SafeguardWorkbook *workbook, SafeguardSheet *sheet, GError **error)
 {
+  if (sheet->display == NULL)
+    sheet->display = safeguard_sheet_display_new ();
+  sheet->display->is_hidden |= sheet->is_hidden;
+
   g_autoptr (GBytes) cells = workbook != NULL
                                  ? safeguard_workbook_read_sheet (workbook, sheet, error)
                                  : g_bytes_ref (sheet->cells);
@@ -180,7 +187,18 @@ try_sheet (Choice *self, SafeguardWorkbook *workbook, const SafeguardSheet *shee
     return FALSE;
 
   guint own = score (self->mapping, extract);
+  /* A sheet that the mapping names is read even if it is hidden. */
+  gboolean leaves_out_hidden
+      = self->mapping->hidden == SAFEGUARD_HIDDEN_LEAVE_OUT && self->mapping->sheet == NULL;
 
+  if (leaves_out_hidden && sheet->display->is_hidden)
+    {
+      if (own == SCORE_FITS)
+        g_ptr_array_add (self->chosen->left_out, g_strdup (sheet->name));
+      return TRUE;
+    }
+  if (own == SCORE_HAS_MOST_COLUMNS)
+    g_ptr_array_add (self->chosen->incomplete, g_strdup (sheet->name));
   if (own == SCORE_FITS)
     g_ptr_array_add (self->fitting, sheet->name);
   if (own > self->best_score)
@@ -188,6 +206,10 @@ try_sheet (Choice *self, SafeguardWorkbook *workbook, const SafeguardSheet *shee
       g_clear_pointer (&self->best, safeguard_extract_free);
       self->best = g_steal_pointer (&extract);
       self->best_score = own;
+      g_free (self->chosen->name);
+      self->chosen->name = g_strdup (sheet->name);
+      g_clear_pointer (&self->chosen->display, safeguard_sheet_display_unref);
+      self->chosen->display = safeguard_sheet_display_ref (sheet->display);
     }
 
   return TRUE;
@@ -202,10 +224,10 @@ is_wanted (const SafeguardFundMapping *mapping, const SafeguardSheet *sheet)
   return wanted == NULL || g_str_equal (wanted, own);
 }
 
-static void
-ask_which (const char *name, const char *problem, const GPtrArray *sheets, GError **error)
+char *
+safeguard_mapped_join_sheets (const GPtrArray *sheets)
 {
-  g_autoptr (GString) names = g_string_new (NULL);
+  GString *names = g_string_new (NULL);
 
   for (guint i = 0; i < MIN (sheets->len, MAX_SHEETS_NAMED); i++)
     {
@@ -215,10 +237,19 @@ ask_which (const char *name, const char *problem, const GPtrArray *sheets, GErro
     }
   if (sheets->len > MAX_SHEETS_NAMED)
     g_string_append_printf (names, " and %u more", sheets->len - MAX_SHEETS_NAMED);
+
+  return g_string_free (names, FALSE);
+}
+
+static void
+ask_which (const char *name, const char *problem, const GPtrArray *sheets, GError **error)
+{
+  g_autofree char *names = safeguard_mapped_join_sheets (sheets);
+
   safeguard_error_set_with_remedy (
       error, SAFEGUARD_ERROR_WRONG_VALUE, &(SafeguardPlace){name, 0, 0, NULL},
       "Which sheet should be imported? Give its name as 'sheet' in the mapping.", "%s %s", problem,
-      sheets->len > 0 ? names->str : "missing");
+      sheets->len > 0 ? names : "missing");
 }
 
 static GPtrArray *
@@ -242,6 +273,7 @@ SafeguardExtract *
 safeguard_fund_mapping_read_workbook (const SafeguardFundMapping *self,
                                       const char *name,
                                       GBytes *bytes,
+                                      SafeguardMappedSheet *chosen,
                                       GError **error)
 {
   gboolean is_old = is_old_workbook (bytes);
@@ -251,12 +283,14 @@ safeguard_fund_mapping_read_workbook (const SafeguardFundMapping *self,
   const GPtrArray *sheets = workbook != NULL ? safeguard_workbook_get_sheets (workbook) : old;
   g_autoptr (GPtrArray) all = g_ptr_array_new ();
   g_autoptr (GPtrArray) fitting = g_ptr_array_new ();
-  Choice choice = {self, name, fitting};
+  Choice choice = {self, name, fitting, .chosen = chosen};
   gboolean is_read = sheets != NULL;
 
+  chosen->incomplete = g_ptr_array_new_with_free_func (g_free);
+  chosen->left_out = g_ptr_array_new_with_free_func (g_free);
   for (guint i = 0; is_read && i < sheets->len; i++)
     {
-      const SafeguardSheet *sheet = sheets->pdata[i];
+      SafeguardSheet *sheet = sheets->pdata[i];
 
       g_ptr_array_add (all, sheet->name);
       is_read = !is_wanted (self, sheet) || try_sheet (&choice, workbook, sheet, error);
@@ -266,7 +300,10 @@ safeguard_fund_mapping_read_workbook (const SafeguardFundMapping *self,
 
   if (!is_read)
     return NULL;
-  if (best == NULL)
+  if (fitting->len == 0 && chosen->left_out->len > 0)
+    ask_which (name, "the mapping leaves out hidden sheets, but only these have its columns:",
+               chosen->left_out, error);
+  else if (best == NULL)
     ask_which (name, "the workbook does not have the sheet to import. Its sheets are", all, error);
   else if (fitting->len > 1)
     ask_which (name, "several sheets have the mapping's columns:", fitting, error);
@@ -274,4 +311,13 @@ safeguard_fund_mapping_read_workbook (const SafeguardFundMapping *self,
     return write_as_csv (self, best, error);
 
   return NULL;
+}
+
+void
+safeguard_mapped_sheet_clear (SafeguardMappedSheet *self)
+{
+  g_clear_pointer (&self->name, g_free);
+  g_clear_pointer (&self->display, safeguard_sheet_display_unref);
+  g_clear_pointer (&self->incomplete, g_ptr_array_unref);
+  g_clear_pointer (&self->left_out, g_ptr_array_unref);
 }

@@ -8,6 +8,7 @@ typedef struct
 {
   const SafeguardFundAct *row, *old;
   gint64 pence; /* of @old */
+  guint n_rows; /* more than 1 if @old was divided. @row is then the first part */
 } Pair;
 
 gint64
@@ -61,6 +62,7 @@ list_pairs (const SafeguardBook *book, guint first_act)
 {
   GArray *pairs = g_array_new (FALSE, FALSE, sizeof (Pair));
   g_autoptr (GHashTable) rows = NULL;
+  g_autoptr (GHashTable) positions = g_hash_table_new (NULL, NULL); /* of each old row, from 1 */
 
   for (guint i = first_act; i < book->acts->len; i++)
     {
@@ -74,10 +76,16 @@ list_pairs (const SafeguardBook *book, guint first_act)
       for (char **id = row->may_replace; *id != NULL; id++)
         {
           const SafeguardFundAct *old = g_hash_table_lookup (rows, *id);
+          guint position = GPOINTER_TO_UINT (g_hash_table_lookup (positions, old));
 
-          if (old != NULL && old != row)
-            g_array_append_vals (pairs,
-                                 &(Pair){row, old, safeguard_book_get_row_amount (book, old)}, 1);
+          if (position > 0)
+            g_array_index (pairs, Pair, position - 1).n_rows++;
+          else if (old != NULL && old != row)
+            {
+              g_array_append_vals (
+                  pairs, &(Pair){row, old, safeguard_book_get_row_amount (book, old), 1}, 1);
+              g_hash_table_insert (positions, (gpointer)old, GUINT_TO_POINTER (pairs->len));
+            }
         }
     }
   g_array_sort (pairs, compare_pairs);
@@ -88,7 +96,11 @@ list_pairs (const SafeguardBook *book, guint first_act)
 static SafeguardFinding *
 make_finding (const SafeguardBook *book, const Pair *pair)
 {
-  g_autofree char *row = safeguard_book_describe_row (book, pair->row);
+  g_autofree char *first = safeguard_book_describe_row (book, pair->row);
+  g_autofree char *row
+      = pair->n_rows == 1
+            ? g_strdup (first)
+            : g_strdup_printf ("journal of %u rows that starts with %s", pair->n_rows, first);
   g_autofree char *old = safeguard_book_describe_row (book, pair->old);
 
   return safeguard_finding_new ("row-may-be-replaced", NULL, NULL, "row", row, "earlier", old,

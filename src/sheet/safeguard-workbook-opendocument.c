@@ -25,12 +25,16 @@ typedef struct
   guint64 n_cells;
   guint aside; /* elements that are open within a comment on the cell */
   gboolean in_cell, is_formula, is_percentage, is_boolean, has_formula;
-
-  /* The rest is used only if @styles is not NULL. */
+  guint64 row_number, column_number;
   SafeguardOpenStyles *styles;
+  SafeguardSheetDisplay *display; /* of the open table, or NULL */
+  gboolean is_row_hidden;
+
+  /* The rest is used only if @is_formatted. */
+  gboolean is_formatted;
   SafeguardFormatting *formatting; /* of the open table */
-  gboolean is_hidden, has_row_format;
-  guint64 row_number, column_number, n_formatted_columns;
+  gboolean has_row_format;
+  guint64 n_formatted_columns;
   SafeguardCellFormat format, row_format, column_formats[SAFEGUARD_FORMATTING_MAX_COLUMNS];
 } Reading;
 
@@ -101,14 +105,9 @@ read_cell_format (Reading *self, SafeguardAttributes attributes)
 static void
 read_formatting (Reading *self, const char *name, SafeguardAttributes attributes)
 {
-  if (self->name == NULL)
-    safeguard_open_styles_read (self->styles, name, attributes);
-  else if (self->formatting == NULL)
+  if (self->formatting == NULL)
     {
       self->formatting = safeguard_formatting_new ();
-      self->is_hidden = safeguard_open_styles_hides_table (
-          self->styles, safeguard_attributes_get (attributes, ":style-name"));
-      self->row_number = self->column_number = 1;
       self->n_formatted_columns = 0;
     }
   else if (strcmp (name, "table-column") == 0)
@@ -146,7 +145,18 @@ apply_cell_format (Reading *self)
     self->add = safeguard_sheet_add_lines;
   safeguard_formatting_add (self->formatting, (guint)MIN (self->row_number, G_MAXINT),
                             self->column_number, self->cell_is, self->format);
-  self->column_number += self->cell_is;
+}
+
+/* A number that is shown as "0110" has that text. */
+static void
+read_padding (Reading *self)
+{
+  const char *shown = self->text->str;
+  gboolean is_padded = *shown == '0' && shown[strspn (shown, "0123456789")] == '\0';
+
+  if (self->display != NULL && self->add == safeguard_sheet_add_number && is_padded)
+    safeguard_sheet_display_pad_cell (self->display, self->row_number, self->column_number,
+                                      self->text->len);
 }
 
 static void
@@ -207,6 +217,8 @@ end_cell (Reading *self)
 {
   if (self->formatting != NULL)
     apply_cell_format (self);
+  read_padding (self);
+  self->column_number += self->cell_is;
 
   const char *text = self->value != NULL ? self->value : self->text->str;
   g_autofree char *percent
@@ -276,10 +288,34 @@ end_row (Reading *self)
     safeguard_sheet_end_row (self->cells);
   for (; self->row_is > 0; self->row_is--)
     {
+      if (self->is_row_hidden && self->display != NULL)
+        safeguard_sheet_display_hide_row (self->display, self->row_number - self->row_is);
       g_string_append_len (self->cells, self->row->str, (gssize)self->row->len);
       safeguard_sheet_end_row (self->cells);
     }
   g_string_truncate (self->row, 0);
+}
+
+static void
+begin_table (Reading *self, SafeguardAttributes attributes)
+{
+  const char *name = safeguard_attributes_get (attributes, ":name");
+
+  self->name = g_strdup (name != NULL ? name : "");
+  self->row_number = self->column_number = 1;
+  self->display = safeguard_sheet_display_new ();
+  self->display->is_hidden = safeguard_open_styles_hides_table (
+      self->styles, safeguard_attributes_get (attributes, ":style-name"));
+}
+
+static void
+begin_row (Reading *self, SafeguardAttributes attributes)
+{
+  const char *visibility = safeguard_attributes_get (attributes, ":visibility");
+
+  self->row_is = read_times (attributes, ":number-rows-repeated");
+  self->is_row_hidden
+      = g_strcmp0 (visibility, "collapse") == 0 || g_strcmp0 (visibility, "filter") == 0;
 }
 
 static void
@@ -289,7 +325,8 @@ end_table (Reading *self)
 
   sheet->name = g_steal_pointer (&self->name);
   sheet->cells = g_bytes_new (self->cells->str, self->cells->len);
-  sheet->is_hidden = self->is_hidden;
+  sheet->is_hidden = self->is_formatted && self->display->is_hidden;
+  sheet->display = g_steal_pointer (&self->display);
   sheet->formatting = g_steal_pointer (&self->formatting);
   g_ptr_array_add (self->sheets, sheet);
   g_string_truncate (self->cells, 0);
@@ -304,17 +341,13 @@ on_begin (SafeguardMarkup *markup, const char *name, SafeguardAttributes attribu
   if (self->aside > 0 || strcmp (name, "annotation") == 0)
     self->aside++;
   else if (strcmp (name, "table") == 0 && self->name == NULL)
-    {
-      const char *said = safeguard_attributes_get (attributes, ":name");
-
-      self->name = g_strdup (said != NULL ? said : "");
-    }
+    begin_table (self, attributes);
   else if (strcmp (name, "table-row") == 0)
-    self->row_is = read_times (attributes, ":number-rows-repeated");
+    begin_row (self, attributes);
   else if (strcmp (name, "table-cell") == 0 || strcmp (name, "covered-table-cell") == 0)
     begin_cell (self, attributes);
   /* An indent can show that a budget line is part of the line above. */
-  else if (self->in_cell && self->styles != NULL && strcmp (name, "s") == 0 && self->text->len == 0)
+  else if (self->in_cell && self->is_formatted && strcmp (name, "s") == 0 && self->text->len == 0)
     g_string_append_printf (self->text, "%*s", (int)MIN (read_times (attributes, ":c"), 16), "");
   /* Each line, and each run of spaces, is an element. */
   else if (self->in_cell
@@ -322,8 +355,12 @@ on_begin (SafeguardMarkup *markup, const char *name, SafeguardAttributes attribu
                || strcmp (name, "line-break") == 0
                || (strcmp (name, "p") == 0 && self->text->len > 0)))
     g_string_append_c (self->text,
-                       self->styles != NULL && (*name == 'p' || *name == 'l') ? '\n' : ' ');
-  if (self->styles != NULL && self->aside == 0)
+                       self->is_formatted && (*name == 'p' || *name == 'l') ? '\n' : ' ');
+  if (self->aside > 0)
+    return;
+  if (self->name == NULL)
+    safeguard_open_styles_read (self->styles, name, attributes);
+  else if (self->is_formatted)
     read_formatting (self, name, attributes);
 }
 
@@ -368,7 +405,8 @@ read_named_styles (SafeguardWorkbook *workbook, SafeguardOpenStyles *styles, GEr
   static const SafeguardMarkupReader reader = {on_named_style, NULL, NULL, NULL};
   Reading self = {{.reader = &reader}, .styles = styles};
 
-  return styles == NULL || !safeguard_workbook_has_part (workbook, "styles.xml")
+  return !safeguard_workbook_is_formatted (workbook)
+         || !safeguard_workbook_has_part (workbook, "styles.xml")
          || safeguard_workbook_read_part (workbook, "styles.xml", &self.markup, error);
 }
 
@@ -380,15 +418,21 @@ safeguard_workbook_read_opendocument (SafeguardWorkbook *workbook,
   static const SafeguardMarkupReader reader = {on_begin, on_text, on_end, NULL};
   g_autoptr (GString) cells = g_string_new (NULL), row = g_string_new (NULL);
   g_autoptr (GString) text = g_string_new (NULL);
-  g_autoptr (SafeguardOpenStyles) styles
-      = safeguard_workbook_is_formatted (workbook) ? safeguard_open_styles_new () : NULL;
-  Reading self = {
-      {.reader = &reader}, .styles = styles, .workbook = workbook, .sheets = sheets,
-      .cells = cells,      .row = row,       .text = text,         .add = safeguard_sheet_add_text};
+  g_autoptr (SafeguardOpenStyles) styles = safeguard_open_styles_new ();
+  Reading self = {{.reader = &reader},
+                  .styles = styles,
+                  .workbook = workbook,
+                  .sheets = sheets,
+                  .cells = cells,
+                  .row = row,
+                  .text = text,
+                  .add = safeguard_sheet_add_text,
+                  .is_formatted = safeguard_workbook_is_formatted (workbook)};
   gboolean good = read_named_styles (workbook, styles, error)
                   && safeguard_workbook_read_part (workbook, "content.xml", &self.markup, error);
 
   g_clear_pointer (&self.formatting, safeguard_formatting_unref);
+  g_clear_pointer (&self.display, safeguard_sheet_display_unref);
   g_free (self.name);
   g_free (self.value);
 

@@ -3,6 +3,7 @@
 
 #include "safeguard-formatting-private.h"
 #include "safeguard-moment-private.h"
+#include "safeguard-sheet-display-private.h"
 
 /* A workbook, of Excel (.xlsx) or OpenDocument (.ods), is a zip of parts in XML. */
 
@@ -24,6 +25,8 @@ typedef struct
   SafeguardFormatting
       *formatting; /* NULL unless it was asked for. Filled when the cells are read */
   char *heading;   /* the paragraph above a table in a document, or NULL */
+  /* An .ods or .xls sheet always has this. For an .xlsx sheet, set it before the cells are read. */
+  SafeguardSheetDisplay *display;
 } SafeguardSheet;
 
 void safeguard_sheet_free (gpointer sheet);

@@ -25,6 +25,7 @@ typedef struct
   SafeguardCellStyle style;
   SafeguardFormatting *formatting; /* NULL if it is not wanted */
   SafeguardCellFormat row_format;
+  SafeguardSheetDisplay *display; /* NULL if it is not wanted */
 } Sheet;
 
 /* The column of "AB12"; 0 if it names none. */
@@ -82,13 +83,19 @@ begin_row (Sheet *self, const char *number)
   self->column = self->at = 0;
 }
 
+static gboolean
+is_set (SafeguardAttributes attributes, const char *name)
+{
+  const char *value = safeguard_attributes_get (attributes, name);
+
+  return g_strcmp0 (value, "1") == 0 || g_strcmp0 (value, "true") == 0;
+}
+
 static void
 read_row_format (Sheet *self, SafeguardAttributes attributes)
 {
   const char *style = safeguard_attributes_get (attributes, "s");
-  const char *is_custom = safeguard_attributes_get (attributes, "customFormat");
-  gboolean applies
-      = style != NULL && (g_strcmp0 (is_custom, "1") == 0 || g_strcmp0 (is_custom, "true") == 0);
+  gboolean applies = style != NULL && is_set (attributes, "customFormat");
 
   self->row_format = safeguard_workbook_get_style (self->workbook,
                                                    applies ? g_ascii_strtoull (style, NULL, 10) : 0)
@@ -329,6 +336,8 @@ on_begin (SafeguardMarkup *markup, const char *name, SafeguardAttributes attribu
       begin_row (self, safeguard_attributes_get (attributes, "r"));
       if (self->formatting != NULL)
         read_row_format (self, attributes);
+      if (self->display != NULL && is_set (attributes, "hidden"))
+        safeguard_sheet_display_hide_row (self->display, self->row);
     }
   else if (strcmp (name, "c") == 0)
     begin_cell (self, attributes);
@@ -350,6 +359,8 @@ on_end (SafeguardMarkup *markup, const char *name)
   if (strcmp (name, "c") != 0)
     return;
   end_cell (self);
+  if (self->display != NULL && self->type == 'n' && self->cell.text->len > 0)
+    safeguard_sheet_display_pad_cell (self->display, self->row, self->at, self->style.width);
   if (self->formatting != NULL)
     safeguard_formatting_add (self->formatting, self->row, self->at, 1, self->style.format);
 }
@@ -365,7 +376,8 @@ safeguard_workbook_read_sheet (SafeguardWorkbook *workbook,
   Sheet self = {{{.reader = &reader}, .text = value, .marks_runs = sheet->formatting != NULL},
                 workbook,
                 cells,
-                .formatting = sheet->formatting};
+                .formatting = sheet->formatting,
+                .display = sheet->display};
 
   if (sheet->cells != NULL)
     return g_bytes_ref (sheet->cells);

@@ -13,6 +13,7 @@ typedef struct
   SafeguardMarkup markup;
   GHashTable *formats;         /* the workbook's own, by number: what each shows */
   GHashTable *percent_formats; /* by number, borrowed from percents */
+  GHashTable *widths;          /* by number: the digits that each pads to */
   GArray *styles;
   GPtrArray *percents;
   gboolean in_formats, in_cells; /* other lists have elements of the same names */
@@ -98,13 +99,17 @@ on_begin (SafeguardMarkup *markup, const char *name, SafeguardAttributes attribu
       g_hash_table_insert (self->formats, GUINT_TO_POINTER (format),
                            GUINT_TO_POINTER (read_format (code)));
       add_percent_format (self, format, code);
+      g_hash_table_insert (self->widths, GUINT_TO_POINTER (format),
+                           GUINT_TO_POINTER (safeguard_number_format_get_width (code)));
     }
   else if (self->in_cells && strcmp (name, "xf") == 0)
     {
       SafeguardCellStyle style
           = {find_shown (self, format) != SHOWS_NUMBER,
              g_hash_table_lookup (self->percent_formats, GUINT_TO_POINTER (format)),
-             .shows_only_month = find_shown (self, format) == SHOWS_MONTH};
+             .shows_only_month = find_shown (self, format) == SHOWS_MONTH,
+             .width
+             = GPOINTER_TO_UINT (g_hash_table_lookup (self->widths, GUINT_TO_POINTER (format)))};
 
       g_array_append_val (self->styles, style);
     }
@@ -117,9 +122,11 @@ safeguard_workbook_read_styles (
   static const SafeguardMarkupReader reader = {on_begin, NULL, NULL, NULL};
   g_autoptr (GHashTable) formats = g_hash_table_new (NULL, NULL);
   g_autoptr (GHashTable) percent_formats = g_hash_table_new (NULL, NULL);
+  g_autoptr (GHashTable) widths = g_hash_table_new (NULL, NULL);
   Styles reading = {.markup = {.reader = &reader},
                     .formats = formats,
                     .percent_formats = percent_formats,
+                    .widths = widths,
                     .styles = styles,
                     .percents = percents,
                     .in_formats = FALSE,

@@ -35,6 +35,7 @@ safeguard_sheet_free (gpointer sheet)
   g_free (self->part);
   g_free (self->heading);
   g_clear_pointer (&self->formatting, safeguard_formatting_unref);
+  g_clear_pointer (&self->display, safeguard_sheet_display_unref);
   g_clear_pointer (&self->cells, g_bytes_unref);
   g_free (self);
 }

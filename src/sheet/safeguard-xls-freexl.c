@@ -186,10 +186,17 @@ safeguard_xls_read (GBytes *bytes, GError **error)
                      && freexl_get_info (book, FREEXL_BIFF_SHEET_COUNT, &n_sheets) == FREEXL_OK
                      && n_sheets > 0 && n_sheets <= G_MAXUSHORT;
   g_autoptr (GStringChunk) texts = g_string_chunk_new (256);
-  g_autoptr (GHashTable) types = is_read ? safeguard_xls_read_types (book, bytes, texts) : NULL;
+  g_autoptr (GPtrArray) displays
+      = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_sheet_display_unref);
+  g_autoptr (GHashTable) types
+      = is_read ? safeguard_xls_read_types (book, bytes, texts, displays) : NULL;
 
   for (unsigned int i = 0; is_read && i < n_sheets; i++)
     is_read = add_sheet (book, types, (unsigned short)i, sheets, &n_bytes);
+  for (guint i = 0; i < sheets->len; i++)
+    ((SafeguardSheet *)sheets->pdata[i])->display
+        = i < displays->len ? safeguard_sheet_display_ref (displays->pdata[i])
+                            : safeguard_sheet_display_new ();
   if (book != NULL)
     freexl_close (book);
   close (file);

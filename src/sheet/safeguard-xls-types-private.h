@@ -2,6 +2,7 @@
 #pragma once
 
 #include "safeguard-sheet-cells-private.h"
+#include "safeguard-sheet-display-private.h"
 
 /* What FreeXL does not report about the cells of an Excel 97-2003 workbook. */
 
@@ -16,7 +17,11 @@ typedef struct
   ((gint64)(sheet) << 32 | (gint64)(row) << 16 | (column))
 
 /* Returns a set of SafeguardXlsType, looked up by place. @book is FreeXL's handle for @bytes.
- * @texts keeps the formats. (transfer full) */
-GHashTable *safeguard_xls_read_types (const void *book, GBytes *bytes, GStringChunk *texts);
+ * @texts keeps the formats. @displays gets a SafeguardSheetDisplay for each sheet.
+ * (transfer full) */
+GHashTable *safeguard_xls_read_types (const void *book,
+                                      GBytes *bytes,
+                                      GStringChunk *texts,
+                                      GPtrArray *displays);
 /* Whether an Excel number format shows a month with no day. */
 gboolean safeguard_workbook_format_is_month (const char *code);

@@ -11,6 +11,8 @@
 enum
 {
   BOF = 0x809,
+  BOUNDSHEET = 0x85,
+  ROW = 0x208,
   FORMAT = 0x41e,
   XF = 0xe0,
   BOOLERR = 0x205,
@@ -85,8 +87,26 @@ read_format (GBytes *records, gsize at, GStringChunk *texts)
   return g_string_chunk_insert_const (texts, code);
 }
 
+/* Reads whether a sheet or a row is hidden. @display is that of the current sheet, or NULL. */
+static void
+read_hidden (GBytes *records, gsize at, GPtrArray *displays, SafeguardSheetDisplay *display)
+{
+  guint kind = get (records, at - 4, 2);
+  gboolean is_worksheet = kind == BOUNDSHEET && get (records, at + 5, 1) == 0;
+
+  if (is_worksheet && displays->len < G_MAXUSHORT)
+    {
+      SafeguardSheetDisplay *added = safeguard_sheet_display_new ();
+
+      added->is_hidden = (get (records, at + 4, 1) & 3) != 0;
+      g_ptr_array_add (displays, added);
+    }
+  else if (kind == ROW && display != NULL && (get (records, at + 12, 1) & 0x20) != 0)
+    safeguard_sheet_display_hide_row (display, get (records, at, 2) + 1);
+}
+
 GHashTable *
-safeguard_xls_read_types (const void *book, GBytes *bytes, GStringChunk *texts)
+safeguard_xls_read_types (const void *book, GBytes *bytes, GStringChunk *texts, GPtrArray *displays)
 {
   static const char *const built_in[] = {[9] = "0%", [10] = "0.00%", [17] = "mmm-yy"};
   GHashTable *types = g_hash_table_new_full (g_int64_hash, g_int64_equal, g_free, NULL);
@@ -106,6 +126,11 @@ safeguard_xls_read_types (const void *book, GBytes *bytes, GStringChunk *texts)
                           : kind == NUMBER || kind == RK || kind == BOOLERR || kind == FORMULA;
 
       n_sheets += kind == BOF && second == 0x10;
+
+      SafeguardSheetDisplay *display
+          = n_sheets > 0 && n_sheets <= displays->len ? displays->pdata[n_sheets - 1] : NULL;
+
+      read_hidden (records, at, displays, display);
       if (kind == FORMAT)
         g_hash_table_insert (formats, GUINT_TO_POINTER (first),
                              (gpointer)read_format (records, at, texts));
@@ -118,6 +143,9 @@ safeguard_xls_read_types (const void *book, GBytes *bytes, GStringChunk *texts)
               = {SAFEGUARD_XLS_PLACE (n_sheets - 1, first, second + i),
                  SAFEGUARD_CELL_TYPE_PERCENTAGE, style < styles->len ? styles->pdata[style] : NULL};
 
+          if (display != NULL && cell.text != NULL)
+            safeguard_sheet_display_pad_cell (display, first + 1, second + i + 1,
+                                              safeguard_number_format_get_width (cell.text));
           if (kind == BOOLERR && get (records, at + 7, 1) != 0)
             cell = (SafeguardXlsType){cell.place, SAFEGUARD_CELL_TYPE_UNREADABLE, "#VALUE!"};
           else if (kind == BOOLERR)

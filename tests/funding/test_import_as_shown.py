@@ -1,0 +1,218 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""An import says what it did not take as the file shows it. Amounts here are in pounds."""
+import io
+import json
+import os
+import pathlib
+import subprocess
+import tempfile
+import unittest
+import zipfile
+
+import openpyxl
+import xlwt
+from test_ledger_files import HEADINGS, HOSTING, MAPPING, PAY, SPENT, STAFFING, WEBSITE, Case, export, workbook
+from views import NOW
+
+OTHER = {'type': 'spent', 'heading': 'other'}
+RULES = [*MAPPING['rules'], {'when': {'code': 9100}, 'then': {'type': 'received', 'from': 'police'}}, {'then': OTHER}]
+FOSTERING, INCOME = ('12/05/2026', 'J7', 1000, 'Fostering', 84_000), ('13/05/2026', 'J8', 9100, 'Grant', -900)
+FILTERED = [HEADINGS, HOSTING, FOSTERING, INCOME, PAY]
+LEAVE_OUT = {'hidden': 'leave-out'}
+
+
+# Each writer hides the rows with these numbers, and shows codes with four digits.
+def write_xlsx(rows, hidden=(), hides_sheet=False):
+    book, file = openpyxl.load_workbook(io.BytesIO(workbook(Notes=[['None']], May=rows))), io.BytesIO()
+    for number in range(1, len(rows) + 1):
+        book['May'].row_dimensions[number].hidden = number in hidden
+        book['May'].cell(number, 3).number_format = '0000'
+    book['May'].sheet_state = 'hidden' if hides_sheet else 'visible'
+    book.save(file)
+    return file.getvalue()
+
+
+def write_xls(rows, hidden=(), hides_sheet=False):
+    book, file = xlwt.Workbook(), io.BytesIO()
+    book.add_sheet('Notes').write(0, 0, 'None')
+    sheet = book.add_sheet('May')
+    for number, row in enumerate(rows):
+        sheet.row(number).hidden = number + 1 in hidden
+        for column, cell in enumerate(row):
+            sheet.write(number, column, cell, xlwt.easyxf(num_format_str='0000' if column == 2 else 'General'))
+    sheet.visibility = int(hides_sheet)
+    book.save(file)
+    return file.getvalue()
+
+
+def write_ods(rows, hidden=(), hides_sheet=False):
+    def cell(column, value):
+        number = '' if isinstance(value, str) else f' office:value-type="float" office:value="{value}"'
+        shown = f'{value:04}' if number and column == 2 else value
+        return f'<table:table-cell{number}><text:p>{shown}</text:p></table:table-cell>'
+
+    body = ''.join(f'<table:table-row table:visibility="{"filter" if number in hidden else "visible"}">'
+                   + ''.join(cell(*one) for one in enumerate(row)) + '</table:table-row>' for number,
+                   row in enumerate(rows, 1))
+    file = io.BytesIO()
+    with zipfile.ZipFile(file, 'w') as archive:
+        archive.writestr('mimetype', 'application/vnd.oasis.opendocument.spreadsheet')
+        archive.writestr('content.xml', (
+            '<office:document-content><office:automatic-styles><style:style style:name="ta1">'
+            f'<style:table-properties table:display="{"false" if hides_sheet else "true"}"/></style:style>'
+            '</office:automatic-styles><office:body><office:spreadsheet>'
+            '<table:table table:name="May" table:style-name="ta1">'
+            f'{body}</table:table></office:spreadsheet></office:body></office:document-content>'))
+    return file.getvalue()
+
+
+WRITERS = write_xlsx, write_xls, write_ods
+
+
+class Import(Case):
+    def warn(self, file, **changes):
+        """Imports the file, and returns each warning's arguments by its code."""
+        mapping = {**MAPPING, 'rules': RULES, **changes}
+        with tempfile.TemporaryDirectory() as folder:
+            pathlib.Path(folder, 'mapping.json').write_text(json.dumps(mapping))
+            pathlib.Path(folder, 'fund.json').write_text(self.record.to_json())
+            pathlib.Path(folder, 'ledger').write_bytes(file)
+            done = subprocess.run([os.environ['SAFEGUARD'], 'fund', 'import', '--fund', 'fund.json', '--json',
+                                   '--mapping',
+                                   'mapping.json', 'ledger'], cwd=folder, capture_output=True)
+        self.done = self.record.import_extract(mapping, file)
+        return {warning['code']: warning['args'] for warning in json.loads(done.stdout)['warnings']}
+
+
+class Hidden(Import):
+    def test_rows_are_read_with_a_warning(self):
+        for write in WRITERS:
+            with self.subTest(write.__name__):
+                self.setUp()
+                self.assertEqual(self.warn(write(FILTERED, (3, 4))), {'import-hidden-rows-read': {
+                    'lines': 'lines 3, 4', 'rows': '2 hidden rows', 'out': '£84,000', 'in': '£900'}})
+                self.assertEqual(self.spent()['staffing'], 93_100)
+                self.assertEqual((self.warn(write(FILTERED, (3, 4)), hidden='read'), self.done.repeated), ({}, 4))
+                self.assertEqual((self.warn(export(*FILTERED[1:])), self.done.repeated), ({}, 4))
+
+    def test_rows_can_be_left_out(self):
+        warnings = self.warn(write_xlsx(FILTERED, (3, 4)), **LEAVE_OUT)
+        self.assertEqual((list(warnings), self.done.left_out, self.spent()),
+                         (['import-hidden-rows-left-out'], 2, SPENT))
+        self.assertEqual(warnings['import-hidden-rows-left-out']['out'], '£84,000')
+
+    def test_a_row_that_is_left_out_is_not_missing(self):
+        self.warn(export(*FILTERED[1:]))
+        warnings = self.warn(write_xlsx([*FILTERED, ('14/05/2026', 'J9', *FOSTERING[2:])], (3,)), **LEAVE_OUT)
+        self.assertEqual(list(warnings), ['import-hidden-rows-still-count'])
+
+    def test_a_hidden_twin_does_not_take_the_entry_of_a_row_that_is_shown(self):
+        for _ in range(2):
+            self.warn(write_xlsx([HEADINGS, PAY, PAY, HOSTING], (2,)), **LEAVE_OUT)
+        self.assertEqual(self.spent(), SPENT)
+
+    def test_a_hidden_row_that_is_rejected_names_the_key(self):
+        file = write_xlsx([HEADINGS, HOSTING, ('soon', 'J7', 7777, 'Other', 5), PAY], (3,))
+        self.assertIn('hidden: leave-out', self.reject(file).remedy)
+        self.take(file, **LEAVE_OUT)
+        self.assertEqual(self.spent(), SPENT)
+
+    def test_a_total_of_all_rows_or_of_those_shown(self):
+        for total in 9_220, 92_320:
+            self.setUp()
+            self.assertIn('import-total-left-out',
+                          self.warn(write_xlsx([*FILTERED, [None] * 4 + [total]], (3, 4)), **LEAVE_OUT))
+        self.assertIn('hidden: leave-out',
+                      self.reject(write_xlsx([*FILTERED, [None] * 4 + [9_220]], (3, 4)), rules=RULES).remedy)
+
+    def test_a_hidden_sheet(self):
+        for write in WRITERS:
+            with self.subTest(write.__name__):
+                file = write([HEADINGS, HOSTING], hides_sheet=True)
+                self.assertEqual(self.warn(file), {'import-hidden-sheet-read': {'sheet': 'May'}})
+                self.assertEqual(self.warn(file, hidden='read'), {})
+                self.assertIn("'May'", self.reject(file, **LEAVE_OUT).message)
+
+    def test_a_hidden_sheet_can_be_left_out(self):
+        book, file = openpyxl.load_workbook(io.BytesIO(workbook(May=[HEADINGS, HOSTING, PAY],
+                                                                All=FILTERED))), io.BytesIO()
+        book['All'].sheet_state = 'hidden'
+        book.save(file)
+        self.assertEqual(self.warn(file.getvalue(), **LEAVE_OUT), {'import-hidden-sheet-left-out': {'sheets': "'All'"}})
+        self.assertEqual(self.spent(), SPENT)
+
+    def test_another_value_is_rejected(self):
+        self.assertEqual(self.reject(export(HOSTING), hidden='skip').code, 'wrong-value')
+
+
+class Misread(Import):
+    def test_a_skipped_sheet_with_most_of_the_columns(self):
+        renamed = (*HEADINGS[:4], 'Value')
+        file = workbook(June=[renamed, PAY], May=[HEADINGS, HOSTING], Empty=[renamed],
+                        Codes=[HEADINGS[2:4], (1000, 'Pay')])
+        self.assertEqual(self.warn(file), {'import-sheet-skipped': {'sheets': "'June'"}})
+        self.assertEqual(self.warn(file, sheet='May'), {})
+
+    def test_a_code_that_is_shown_with_zeros(self):
+        rows, begins = [HEADINGS, HOSTING, (*PAY[:2], 110, *PAY[3:])], {'when': {'code': {'begins': '01'}},
+                                                                        'then': STAFFING}
+        for write in WRITERS:
+            with self.subTest(write.__name__):
+                self.assertEqual(self.warn(write(rows), rules=[RULES[2], begins, RULES[-1]]),
+                                 {'import-code-loses-zeros': {'lines': 'line 3', 'rule': '2'}})
+                self.assertEqual(self.spent()['other'], 9_100)
+        self.assertEqual(self.warn(write_xlsx(rows),
+                                   rules=[{'when': {'code': '0110'}, 'then': STAFFING}, RULES[-1]]), {})
+        self.assertEqual(self.warn(write_xlsx(rows),
+                                   rules=[{'when': {'code': 110}, 'then': WEBSITE}, begins, RULES[-1]]), {})
+        self.assertIn('Rule 2', self.reject(write_xlsx(rows), rules=[RULES[2], begins], source='new').remedy)
+
+    def test_a_total_with_a_date(self):
+        for code, pounds, warns in ('', 9_220, True), ('Total', 9_220, True), ('', 9_221, False), (4300, 9_220, False):
+            self.setUp()
+            warnings = self.warn(export(HOSTING, PAY, ('31/05/2026', '', code, 'May', pounds)))
+            self.assertEqual(list(warnings), ['import-row-may-be-total'] * warns)
+            self.assertEqual(sum(self.spent().values()), 9_220 + pounds)
+
+    def test_a_balance_that_is_taken_as_spending(self):
+        for code, details, warns in (('', 'Balance brought forward', True), ('', 'Bal B/F', True), ('', 'B/fwd', True),
+                                     (1000, 'Opening balance', True), (9100, 'Balance brought forward', False),
+                                     ('', 'Memo: balance b/f', False),
+                                     (4300, 'Conference brought forward to May', False),
+                                     (4300, 'Balance of invoice 7', False)):
+            with self.subTest(details, code=code):
+                self.setUp()
+                row = '01/05/2026', 'J1', code, details, -5_000 if code == 9100 else 5_000
+                self.assertEqual(list(self.warn(export(row, HOSTING, PAY))), ['import-balance-spent'] * warns)
+
+
+class Divided(Import):
+    def divide(self, *parts):
+        self.setUp()
+        self.warn(export(HOSTING, ('15/05/2026', 'K8', 4300, 'Invoice', 3_000), PAY))
+        return self.warn(export(HOSTING,
+                                *(('15/05/2026', reference, code, 'Invoice', pounds) for reference, code,
+                                  pounds in parts), PAY))
+
+    def count_warnings(self):
+        return [finding.code for finding in self.record.evaluate(NOW).findings].count('row-may-be-replaced')
+
+    def test_the_import_and_the_paper_warn_once(self):
+        for parts in ((('K8', 1000, 2_200), ('K8', 4900, 800)), (('K8', 4300, 2_200), ('K8', 4900, 800)),
+                      (('K8', 1000, 3_500), ('K8', 4900, 100), ('K8', 4901, -600))):
+            old = self.divide(*parts)['row-may-be-replaced']['replaced']
+            self.assertEqual([event.get('may-replace') for event in json.loads(self.record.to_json())['events'][3:]],
+                             [old] * len(parts))
+            self.assertEqual(self.count_warnings(), 1)
+            self.assertIn('Up to £3,000 may be counted twice', self.record.document('fund-statement', 'html').decode())
+            self.record.retract(old, 'It was divided')
+            self.assertEqual((self.count_warnings(), sum(self.spent().values())), (0, 12_220))
+
+    def test_other_rows_are_quiet(self):
+        for parts in (('K8', 1000, 2_200), ('K9', 4900, 800)), (('K8', 1000, 2_200), ('K8', 4900, 700)):
+            self.assertEqual(self.divide(*parts), {})
+        self.assertEqual(self.divide(('K8', 4300, 3_000), ('K8', 1000, 2_200), ('K8', 4900, 800)), {})
+
+
+if __name__ == '__main__':
+    unittest.main()
