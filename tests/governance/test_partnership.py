@@ -47,7 +47,7 @@ class PartnershipTest(unittest.TestCase):
         record.add('duty-done', at='2019-12-01', duty='quality-assurance-report')
         self.assertEqual(items(record)['quality-assurance-report'], ('due', '2020-03-31'))
         self.assertEqual(items(record)['practice-improvement-report'], ('overdue', '2019-12-31'))
-        self.assertNotIn('executive-meeting', items(record))
+        self.assertEqual(items(record)['executive-meeting'], ('later', 'None'))
         rows = next(one for one in record.evaluate().tables if one.id == 'duties').rows
         self.assertEqual([(str(row['last_done']), str(row['due']), row['status']) for row in rows if row['last_done']],
                          [('2019-12-01', '2020-03-31', 'Due')])

@@ -29,6 +29,12 @@ await test('danger after a mistake is reported', () => {
     assert(warns(() => Safeguard.Dispute.new(escalation, '', 'between-partners', {events: {'immediate-risk': DAY}})));
 });
 
+await test('an argument of the wrong type does not hide danger', () => {
+    const concern = Safeguard.Concern.new(thresholds, {present: ['immediate-danger']});
+    assert(warns(() => concern.set_number('age', 1.5)));
+    assert(warns(() => thresholds.assess_at(concern, '31/31/2026')));
+});
+
 await test('the error keeps its code', () => {
     const error = failureOf(() => Safeguard.Concern.new(thresholds, {present: ['local-code-17', 'immediate-danger']}));
     assertEqual(error.nick, 'unknown-fact');

@@ -231,6 +231,16 @@ class ConcernTest(unittest.TestCase):
         result = LEEDS.ask_concern({'additional-need': True, 'sexual-abuse': False}, [('sexual-abuse', 0)], 0)
         self.assertGreaterEqual(result.summary.action, Safeguard.Action.REFER_TODAY)
 
+    def test_nor_does_it_after_a_referral_is_decided(self):
+        facts = {'additional-need': True, 'neglect': False, 'significant-harm': False, 'immediate-danger': False}
+        result = LEEDS.ask_concern(facts, [('neglect', 0), ('referral-received', 1), ('referral-decided', 1)], 2)
+        self.assertEqual(result.duty.id, 'possible-harm')
+
+    def test_a_second_referral_keeps_the_breach_of_a_late_first_decision(self):
+        result = LEEDS.ask_concern({'neglect': True}, [('referral-received', 1), ('referral-decided', 4), ('referral-received', 10)], 14)
+        self.assertEqual(read_clock(result, 'referral-decision'), ('2026-09-18', 'overdue'))
+        self.assertIn('clock-met-late', [finding.code for finding in result.findings])
+
     def test_an_unexpected_death_needs_a_response_now(self):
         self.assertEqual(LEEDS.policy.thresholds.assess_facts(['child-died'], None).summary.urgency, 'now')
 
@@ -336,7 +346,7 @@ class MeetingTest(unittest.TestCase):
 
 class ErrorTest(unittest.TestCase):
     def warns(self, call, *arguments, **named):
-        with self.assertRaises((GLib.Error, TypeError)) as caught:
+        with self.assertRaises((GLib.Error, TypeError, ValueError)) as caught:
             call(*arguments, **named)
         first_line = getattr(caught.exception, 'message', str(caught.exception)).splitlines()[0]
         return '999' in first_line
@@ -359,11 +369,18 @@ class ErrorTest(unittest.TestCase):
         self.assertTrue(self.warns(Safeguard.Dispute, policy.escalation, 'd', 'between-partners', None, events=events))
         self.assertTrue(self.warns(Safeguard.Dispute, policy.escalation, '', 'between-partners', None, events=events[1:]))
 
+    def test_it_is_said_even_if_nothing_could_be_created(self):
+        self.assertTrue(self.warns(Safeguard.assess_contact, 'leeds', ['immediate-danger'], None, '1995-01-01T10:00'))
+        self.assertFalse(self.warns(Safeguard.assess_contact, 'leeds', ['neglect'], None, '1995-01-01T10:00'))
+        self.assertTrue(self.warns(Safeguard.Dispute, escalation=LEEDS.policy.escalation, id='', kind='between-partners',
+                                   parties=None, events={'immediate-risk': str(START)}))
+
     def test_every_later_error_repeats_it(self):
         concern = Safeguard.Concern(LEEDS.policy.thresholds)
         concern.add_note('he is unresponsive and not breathing')
         for call, *arguments in ((concern.add_absent, 'local-code-17'), (concern.set_number, 'age', 900),
                                  (concern.append_event, 'referral-received', 'soon'), (concern.reject_suggestion, 'local-code-17'),
+                                 (concern.append_event, 'referral-received', 5), (LEEDS.policy.thresholds.assess_at, concern, '31/31/2026'),
                                  (concern.record_judgement, 99, 'social-worker', str(START), 'Seen at home')):
             self.assertTrue(self.warns(call, *arguments), arguments)
 

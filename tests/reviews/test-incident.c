@@ -223,7 +223,8 @@ test_clocks_of_the_criteria (void)
       {ABUSE " +child-died +in-area +looked-after",
        "notify-panel rapid-review notify-looked-after-death"},
       {NO_ABUSE " -looked-after", ""},
-      {"", ""},
+      /* The five working days run from awareness, even while the facts are being found out. */
+      {"", "notify-panel"},
   };
   g_autoptr (SafeguardPolicy) policy = load_policy ("stockport", "2019-10-07");
 

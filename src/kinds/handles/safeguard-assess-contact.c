@@ -57,6 +57,25 @@ add_fact_or_note (SafeguardCase *record, const char *said, GError **error)
   return ok;
 }
 
+/* There are no rules to read @present with, so today's bundled national rules look for danger. */
+static void
+add_danger (const char *const *present, GError **error)
+{
+  g_autoptr (SafeguardCatalogue) bundled = safeguard_catalogue_new (NULL, NULL);
+  g_autoptr (GDateTime) now = g_date_time_new_now_utc ();
+  g_autoptr (SafeguardPolicy) policy = NULL;
+  SafeguardThresholds *thresholds = find_thresholds (
+      bundled, "england", safeguard_moment_from_date_time (now).day, &policy, NULL);
+
+  if (thresholds == NULL)
+    return;
+
+  g_autoptr (SafeguardConcern) concern = safeguard_concern_new (thresholds);
+
+  for (gsize i = 0; present[i] != NULL; i++)
+    safeguard_record_fail (concern, present[i], error);
+}
+
 /**
  * safeguard_assess_contact:
  * @area: the name or id of an area, such as "leeds" or "Hull City Council"
@@ -106,7 +125,10 @@ safeguard_assess_contact (const char *area,
       = catalogue != NULL ? find_thresholds (catalogue, area, moment.day, &policy, error) : NULL;
 
   if (thresholds == NULL)
-    return NULL;
+    {
+      add_danger (present, error);
+      return NULL;
+    }
 
   return safeguard_thresholds_assess_lists (thresholds, present, add_fact_or_note, absent, then,
                                             error);

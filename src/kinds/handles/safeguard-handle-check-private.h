@@ -12,8 +12,9 @@ typedef struct
   SafeguardRuling *part;   /* the part of it that has the same type as @own */
 
   /* Set by safeguard_handle_merge_clocks(). */
-  GHashTable *event_days;  /* the set of dates on which @input has an event */
-  GListModel *clocks;      /* those of the answer */
+  GHashTable *event_days; /* the set of dates on which @input has an event */
+  GListModel *clocks;     /* those of the answer */
+  GPtrArray *done_late; /* the clocks of @own that were met late, and that a later round replaces */
   gboolean has_new_clocks; /* they differ from those of @own */
   gboolean shows_notified; /* an event meets a duty to notify that @own still asks for */
 } SafeguardHandleCheck;
@@ -42,6 +43,10 @@ void safeguard_handle_drop_done_work (const SafeguardHandleCheck *self,
 /* Adds each overdue clock, and each that the record started, unless a step already names it. */
 void safeguard_handle_name_clocks (const SafeguardHandleCheck *self,
                                    SafeguardSummaryParts *summary);
+/* Gives @answer a finding, and @summary a notice, for each of the clocks in `done_late`. */
+void safeguard_handle_keep_missed_deadlines (const SafeguardHandleCheck *self,
+                                             SafeguardRuling *answer,
+                                             SafeguardSummaryParts *summary);
 /* The notice that names the due dates that are left out, or NULL. (transfer full) */
 char *safeguard_handle_describe_left_out (const SafeguardHandleCheck *self);
 /* 0 unless @summary warns against telling the family. A stronger warning has a higher number. */

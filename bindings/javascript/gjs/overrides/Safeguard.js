@@ -150,7 +150,11 @@ function adapted(signature, original) {
             const {name, convert, nullable} = expected[place] ?? {};
             if (!convert || (nullable && (value === null || value === undefined)))
                 return value;
-            return convert(value, name);
+            try {
+                return convert(value, name);
+            } catch (error) {
+                throw SafeguardDanger.addAdviceForCall(error, [this, ...values]);
+            }
         });
         // What may be null may be left out at the end.
         const rest = expected.slice(values.length);

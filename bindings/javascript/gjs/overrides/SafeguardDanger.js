@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // A constructor stops at its first mistake, but its later input may report danger. The library decides whether it does.
-/* exported addAdvice, makeStandIn */
+/* exported addAdvice, addAdviceForCall, makeStandIn */
 const {GLib} = imports.gi;
 
 /**
@@ -63,6 +63,41 @@ function makeStandIn(klass, handle) {
 }
 
 /**
+ * @param {any} error
+ * @returns {boolean}
+ */
+function hasAdvice(error) {
+    return Boolean(error instanceof GLib.Error ? imports.gi.Safeguard.error_dup_danger(error) : error.danger);
+}
+
+/**
+ * @param {any} error
+ * @param {string | null | undefined} advice
+ * @returns {any} the error to throw
+ */
+function startWith(error, advice) {
+    if (!advice)
+        return error;
+    const message = `${advice}\n${error.message}`;
+    if (error instanceof GLib.Error)
+        return Object.assign(GLib.Error.new_literal(error.domain, error.code, message), {nick: error.nick});
+    return Object.assign(error, {message, danger: advice});
+}
+
+/**
+ * For an argument that could not be converted, so that the library never saw the call.
+ *
+ * @param {any} error
+ * @param {any[]} values
+ * @returns {any} the error to throw
+ */
+function addAdviceForCall(error, values) {
+    const {Case, Journey, Proceeding} = imports.gi.Safeguard;
+    const record = values.find(value => [Case, Journey, Proceeding].some(klass => value instanceof klass));
+    return record && !hasAdvice(error) ? startWith(error, ask(() => record.append_event('', ''))) : error;
+}
+
+/**
  * Gives the record all the contents that it accepts.
  *
  * @param {any} error
@@ -72,8 +107,7 @@ function makeStandIn(klass, handle) {
  * @returns {any} the error to throw, which starts with the advice if the contents report danger
  */
 function addAdvice(error, record, {present, facts, events}, fill) {
-    const isOurs = error instanceof GLib.Error;
-    if (record === null || (isOurs && imports.gi.Safeguard.error_dup_danger(error)))
+    if (record === null || hasAdvice(error))
         return error;
     const answers = [...list(present), ...list(facts)].map(fact => typeof fact === 'string' ? [fact, true] : fact);
     const advice = [
@@ -81,10 +115,5 @@ function addAdvice(error, record, {present, facts, events}, fill) {
         ...list(events).map(event => askAboutEvent(record, event, fill)),
         ask(() => record.append_event('', '')),
     ].find(Boolean);
-    if (!advice)
-        return error;
-    if (isOurs)
-        return Object.assign(GLib.Error.new_literal(error.domain, error.code, `${advice}\n${error.message}`), {nick: error.nick});
-    error.message = `${advice}\n${error.message}`;
-    return error;
+    return startWith(error, advice);
 }

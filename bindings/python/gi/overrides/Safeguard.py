@@ -120,17 +120,24 @@ def _adapted(function, info, bound=False):
 
     @functools.wraps(info)
     def call(*arguments, **named):
-        if named or len(arguments) > expected:
-            arguments = convert(arguments, named)
-        elif take_last and len(arguments) == expected:
-            if type(arguments[last]) not in objects:
-                arguments = (*arguments[:last], take_last(arguments[last]))
-        elif takes:
-            arguments = [take(value) for take, value in zip(all_takes, arguments)]
+        try:
+            if named or len(arguments) > expected:
+                arguments = convert(arguments, named)
+            elif take_last and len(arguments) == expected:
+                if type(arguments[last]) not in objects:
+                    arguments = (*arguments[:last], take_last(arguments[last]))
+            elif takes:
+                arguments = [take(value) for take, value in zip(all_takes, arguments)]
+        except safeguard_danger.MISTAKES as error:
+            safeguard_danger.add_advice_for_call(error, [*arguments, *named.values()])
+            raise
         try:
             answer = function(*arguments, **named)
         except GLib.Error as error:
             error.nick = _nick_of(error)
+            raise
+        except (TypeError, OverflowError) as error:
+            safeguard_danger.add_advice_for_call(error, [*arguments, *named.values()])
             raise
         return answer if type(answer) in as_they_are else from_glib(answer)
 
@@ -348,7 +355,7 @@ def _make_record(cls, *arguments, events=None, **named):
         _fill_events(made, events)
     except safeguard_danger.MISTAKES as error:
         if made is None:
-            made = safeguard_danger.make_stand_in(cls, arguments)
+            made = safeguard_danger.make_stand_in(cls, [*arguments, *named.values()])
         safeguard_danger.add_advice(error, made, None, None, events, _add_fact, _fill_events)
         raise
     return made

@@ -50,30 +50,45 @@ def _ask_about_event(record: Any, event: Any, add_events: Callable[[Any, Any], N
     return None
 
 
-def make_stand_in(klass: Any, arguments: Any) -> Any:
+def make_stand_in(klass: Any, arguments: Iterable[Any]) -> Any:
     """An empty dispute or review to read the events with, if the real one could not be created."""
-    with contextlib.suppress(*MISTAKES, IndexError):
-        if klass is _raw.Dispute:
-            return klass.new_about(arguments[0], 'stand-in', None, None, None)
-        if klass is _raw.Review:
-            return klass.new(arguments[0], 'stand-in', None)
+    for handle in arguments:
+        with contextlib.suppress(GLib.Error):
+            if klass is _raw.Dispute and isinstance(handle, _raw.Escalation):
+                return klass.new_about(handle, 'stand-in', None, None, None)
+            if klass is _raw.Review and isinstance(handle, _raw.Reviews):
+                return klass.new(handle, 'stand-in', None)
     return None
 
 
-def add_advice(error: Exception, record: Any, present: Any, facts: Any, events: Any,
-               add_fact: Callable[[Any, Any, Any], None], add_events: Callable[[Any, Any], None]) -> None:
-    """Gives `record` all the input that it accepts. If any reports danger, the error then starts with the advice."""
-    is_ours = isinstance(error, GLib.Error)
-    if record is None or (is_ours and _raw.Error.dup_danger(error)):
-        return
-    answers = [(fact, True) if isinstance(fact, str) else fact for given in (present, facts) for fact in _list(given)]
-    found = [_ask(lambda: add_fact(record, *answer)) for answer in answers]
-    found += [_ask_about_event(record, event, add_events) for event in _list(events)]
-    found.append(_ask(lambda: record.append_event('', '')))
-    advice = next(filter(None, found), None)
+def _has_advice(error: Exception) -> bool:
+    return bool(_raw.Error.dup_danger(error) if isinstance(error, GLib.Error) else getattr(error, 'danger', None))
+
+
+def _start_with(error: Exception, advice: Optional[str]) -> None:
     if advice is None:
         return
     if isinstance(error, GLib.Error):
         error.message = f'{advice}\n{error.message}'
     else:
         error.args = (f'{advice}\n{error}',)
+        setattr(error, 'danger', advice)
+
+
+def add_advice_for_call(error: Exception, arguments: Iterable[Any]) -> None:
+    """For an argument that could not be converted, so that the library never saw the call."""
+    for given in arguments:
+        if isinstance(given, (_raw.Case, _raw.Proceeding, _raw.Journey)) and not _has_advice(error):
+            _start_with(error, _ask(lambda: given.append_event('', '')))
+
+
+def add_advice(error: Exception, record: Any, present: Any, facts: Any, events: Any,
+               add_fact: Callable[[Any, Any, Any], None], add_events: Callable[[Any, Any], None]) -> None:
+    """Gives `record` all the input that it accepts. If any reports danger, the error then starts with the advice."""
+    if record is None or _has_advice(error):
+        return
+    answers = [(fact, True) if isinstance(fact, str) else fact for given in (present, facts) for fact in _list(given)]
+    found = [_ask(lambda: add_fact(record, *answer)) for answer in answers]
+    found += [_ask_about_event(record, event, add_events) for event in _list(events)]
+    found.append(_ask(lambda: record.append_event('', '')))
+    _start_with(error, next(filter(None, found), None))
