@@ -216,8 +216,16 @@ class AgreementTest(unittest.TestCase):
                          'result', 'surplus')
         return set()
 
+    def ask_unlisted_payer(self):
+        place, events = Place(*PLACES[-1]), [('received', 1, {'from': 'Probation', 'pence': 5000})]
+        with self.assertRaises(GLib.Error) as caught:
+            Safeguard.Fund(place.policy.funding, 'f', events=place.date_events(events))
+        self.assertEqual(caught.exception.nick, 'unknown-contributor')
+        self.assertEqual(place.ask_record('fund', events, 9).fund.balance, 5000)
+        return {'Unlisted payers'}
+
     def test_they_differ_only_as_the_manual_says(self):
-        places, found = [Place(*place) for place in PLACES], set()
+        places, found = [Place(*place) for place in PLACES], self.ask_unlisted_payer()
         for ask in self.ask_facts, self.ask_case, self.ask_incident, self.ask_meeting, self.ask_dispute, self.ask_fund:
             for number in range(N_CASES):
                 with self.subTest(ask.__name__, number=number):
