@@ -6,8 +6,9 @@ import unittest
 from case import Case
 from generator import list_facts, list_indicators
 
-LIVING = re.compile(r"go(es)? home|home is safe|child's own words|keep the child|(see|ask|speak to|stay with|get|give|offer) "
-                    r"the child\b|the child (is|needs|may|will)\b|cares for the child|begin treatment", re.IGNORECASE)
+LIVING = re.compile(r"go(es)? home|home is safe|child's own words|keep the child|"
+                    r"(see|ask|speak to|stay with|get|give|offer) the child\b|the child (is|needs|may|will)\b|"
+                    r"cares for the child|begin treatment", re.IGNORECASE)
 KEEPERS = [Case('rutland').then(f'facts age=9 record-keeper={role}') for role in ('teacher', 'social-worker')]
 
 

@@ -57,7 +57,8 @@ class NationalReferral(unittest.TestCase):
         self.assertEqual(self.states(WORKER, 'facts criminal-exploitation modern-slavery'), ['due'])
 
     def test_other_harm_does_not_repeat_it(self):
-        case = Case('leeds').then(WORKER, 'facts criminal-exploitation; strategy-discussion; facts non-accidental-injury')
+        case = Case('leeds').then(WORKER, 'facts criminal-exploitation; strategy-discussion',
+                                  'facts non-accidental-injury')
         self.assertIn('strategy-discussion', case.view.steps)
         self.assertEqual(self.states(str(case)), [])
 
