@@ -93,7 +93,7 @@ class Meetings(Case):
                 self.assertRegex(rows(result)['absent'], '[Pp]olice|Constabulary')
                 self.assertIn('health', rows(result)['present'])
                 self.assertNotIn('absent', rows(full))
-                self.assertIn(setting[0], rows(result)['model'])
+                self.assertIn('not used here', rows(result)['model'])
 
     def test_nobody_is_called_absent_before_the_attendance_is_recorded(self):
         self.assertEqual({'meets', 'absent'} & set(rows(meeting(SALFORD, []).evaluate())), {'meets'})
