@@ -12,7 +12,7 @@ typedef struct
 {
   const char *name, *to_do, *done, *who, *headline, *brief, *why, *stage, *clock, *due_with;
   const char **after, **until, **waits_for, **why_after, **hidden_after, **advice_on;
-  GListModel *citations; /* of a step that is listed anyway, before those that it has already */
+  GListModel *citations; /* those under `cite` */
   gboolean in_summary;
   gint64 order;
   GPtrArray *values; /* the nodes of all its keys, with the highest layer's first */

@@ -63,13 +63,16 @@ read_step (gpointer id, gpointer step, gpointer log)
   self->hidden_after = safeguard_node_as_texts (get_value (self, "hidden-after"), log);
   self->due_with = safeguard_node_as_text (get_value (self, "due-with"), log);
   self->advice_on = safeguard_node_as_texts (get_value (self, "advice-on"), log);
-  /* An added step reads its own. */
-  if (self->after != NULL)
-    g_clear_object (&self->citations);
   self->order = DEFAULT_ORDER;
   safeguard_node_as_boolean (get_value (self, "in-summary"), log, &self->in_summary);
   safeguard_node_as_integer (get_value (self, "order"), 0, SAFEGUARD_REVIEW_STEP_MAX_ORDER, log,
                              &self->order);
+}
+
+static gboolean
+is_span_key (const char *key)
+{
+  return g_strv_contains ((const char *const[]){"after", "waits-for", "until", NULL}, key);
 }
 
 /* @pack is NULL for the defaults. */
@@ -93,8 +96,13 @@ index_steps (GHashTable *index,
         }
       if (pack != NULL && found->citations == NULL && safeguard_node_get (step, "cite") != NULL)
         found->citations = safeguard_pack_read_citations (pack, step, log);
+
+      /* If a pack says when a step opens, the defaults' own span must not end it. */
+      gboolean has_own_span = pack == NULL && get_value (found, "after") != NULL
+                              && safeguard_node_get (step, "after") != NULL;
+
       SAFEGUARD_NODE_FOREACH (value, step)
-        if (value->key != NULL)
+        if (value->key != NULL && !(has_own_span && is_span_key (value->key)))
           g_ptr_array_add (found->values, (gpointer)value);
     }
 }
@@ -181,8 +189,27 @@ safeguard_review_step_fill (GHashTable *changes,
   return g_string_free (text, FALSE);
 }
 
+/* An act has a name and a source of its own. */
+static gboolean
+is_act (const SafeguardLayers *layers, const char *id)
+{
+  for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
+    {
+      const SafeguardNode *acts
+          = safeguard_pack_find (safeguard_layers_get_pack (layers, i), "reviews.procedure.acts");
+
+      if (safeguard_node_get (acts, id) != NULL)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 static void
-check_step (SafeguardPack *pack, const SafeguardNode *step, SafeguardIssueLog *log)
+check_step (const SafeguardLayers *layers,
+            SafeguardPack *pack,
+            const SafeguardNode *step,
+            SafeguardIssueLog *log)
 {
   static const char *const texts[]
       = {"name",       "do",        "done",         "who",     "headline",   "short",
@@ -214,7 +241,7 @@ check_step (SafeguardPack *pack, const SafeguardNode *step, SafeguardIssueLog *l
   g_free (safeguard_node_as_texts (safeguard_node_get (step, "until"), log));
   g_free (safeguard_node_as_texts (safeguard_node_get (step, "waits-for"), log));
   g_free (safeguard_node_as_texts (safeguard_node_get (step, "advice-on"), log));
-  if (safeguard_node_get (step, "after") == NULL)
+  if (safeguard_node_get (step, "after") == NULL || is_act (layers, step->key))
     return;
   safeguard_pack_check_citations (pack, step, log);
   if (safeguard_node_get (step, "name") == NULL)
@@ -232,6 +259,6 @@ safeguard_review_steps_check (const SafeguardLayers *layers, SafeguardIssueLog *
       if (steps == NULL || !safeguard_node_is_map (steps, log))
         continue;
       SAFEGUARD_NODE_FOREACH (step, steps)
-        check_step (safeguard_layers_get_pack (layers, i), step, log);
+        check_step (layers, safeguard_layers_get_pack (layers, i), step, log);
     }
 }
