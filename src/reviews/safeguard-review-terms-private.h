@@ -8,6 +8,10 @@
 const char *const *safeguard_review_group (const char *name);
 gboolean safeguard_review_group_has (const char *name, const char *id);
 gboolean safeguard_review_ruling_has_state (SafeguardReviewRuling *self, const char *name);
+/* Whether @act is under `waits-while`, and its condition is met. */
+gboolean safeguard_review_act_waits (const SafeguardProcedure *procedure,
+                                     const SafeguardActRule *act,
+                                     const guint *counts);
 gboolean safeguard_incident_facts_have_state (const SafeguardFacts *facts, const char *name);
 /* How long to wait for the national panel's response. */
 guint safeguard_review_get_months_before_chasing (void);

@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-reviews-private.h"
 
+#include "safeguard-act-waits-private.h"
+#include "safeguard-review-terms-private.h"
+
 /**
  * SafeguardReview:
  *
@@ -52,6 +55,9 @@ safeguard_review_copy_as_known (SafeguardRecord *record, GDateTime *known)
 static void
 safeguard_review_class_init (SafeguardReviewClass *klass)
 {
+  static const SafeguardActWaits wait_rule = {safeguard_review_act_waits};
+
+  safeguard_act_waits_register (G_TYPE_FROM_CLASS (klass), &wait_rule);
   ((SafeguardRecordClass *)klass)->copy_as_known = safeguard_review_copy_as_known;
 }
 

@@ -326,7 +326,8 @@ class StepsOutOfOrder(unittest.TestCase):
 
     def test_only_a_local_review_has_a_report_to_send(self):
         planned = [('2025-05-02', 'action-plan-agreed')]
-        for events, has_report in (self.ANSWERED + planned, False), (self.LEARNED, False), (LOCAL + planned, True):
+        written = LOCAL + planned + [('2025-05-05', 'review-written')]
+        for events, has_report in (self.ANSWERED + planned, False), (self.LEARNED, False), (written, True):
             found = result(events, '2025-05-06')
             self.assertEqual('report-sent-before-publication' in open_acts(found), has_report)
             self.assertEqual('report-sent-before-publication' in [step.act for step in found.next_steps], has_report)

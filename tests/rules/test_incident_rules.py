@@ -472,7 +472,7 @@ class States(Rules):
     def test_only_a_local_review_has_a_report_to_send(self):
         """has-local-review"""
         self.vary(offers(REPORT_SENT), f'{SENT}; *; action-plan-agreed',
-                  {True: 'local-review-decided | review-written | publication-withheld', False: 'no-review-decided'})
+                  {True: 'local-review-published | review-written | publication-withheld', False: 'no-review-decided'})
         self.expect(state(REPORT_SENT), f'in 2020, {COMMISSIONED}', 'later')
         self.expect(member('section', REPORT_SENT), f'{SENT}; publication-withheld', 'Learning and actions')
 

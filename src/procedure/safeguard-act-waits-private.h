@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Lets a module put off the move that an act makes, until other work has ended. */
+#pragma once
+
+#include "safeguard-procedure-private.h"
+
+typedef struct
+{
+  /* Whether @act has to wait before it moves or closes the matter, given how often each act has
+   * happened in @counts. */
+  gboolean (*waits) (const SafeguardProcedure *procedure,
+                     const SafeguardActRule *act,
+                     const guint *counts);
+} SafeguardActWaits;
+
+/* Applies the static @rule to every record of @record_type. Call it when the class is set up. */
+void safeguard_act_waits_register (GType record_type, const SafeguardActWaits *rule);

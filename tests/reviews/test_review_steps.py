@@ -1,0 +1,140 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""When the steps of a review open and end."""
+import functools
+import json
+import tempfile
+import unittest
+from datetime import date, timedelta
+
+import safeguard
+
+CHESHIRE = 'cheshire-west-and-chester'
+# A year in which each area's own document applies. Durham has only the national rules.
+YEARS = {'durham': 2026, 'stockport': 2021, CHESHIRE: 2021, 'salford': 2023}
+HARM = {'child-seriously-harmed': True, 'abuse-or-neglect-known-or-suspected': True, 'in-area': True}
+MET = 'notification-sent rapid-review-convened '
+LOCAL = MET + 'local-review-decided rapid-review-sent '
+WRITTEN = LOCAL + 'local-review-commissioned review-written '
+PUBLISHED = WRITTEN + 'report-sent-before-publication local-review-published '
+NO_REVIEW = MET + 'no-review-decided rapid-review-sent '
+PLAN = 'action-plan-agreed '
+
+
+@functools.cache
+def open_area(name, now):
+    return safeguard.Area.open(name, now=now)
+
+
+def start(area, day):
+    """An incident whose immediate actions are done."""
+    record = area.create('incident')
+    record.add('authority-aware', at=day)
+    record.add('facts', HARM, at=day)
+    for action in 'other-children', 'strategy-discussion':
+        record.add('immediate-action-done', action=action, at=day)
+    return record
+
+
+def follow(name, events, year=None, area=None):
+    """One event happens each day from 3 February. The result is for the evening of the last."""
+    day = date(year or YEARS[name], 2, 2)
+    record = start(area or open_area(name, f'{day.year}-12-31'), day)
+    for event in events.split():
+        day += timedelta(1)
+        record.add(event, {'reason': 'Agreed'}, at=day)
+    return record.evaluate(f'{day}T19:00')
+
+
+def with_state(result, *states):
+    return {item.id for item in result.checklist if item.state in states}
+
+
+def open_ids(result):
+    return with_state(result, 'due', 'overdue')
+
+
+def find(result, id):
+    return next(item for item in result.checklist if item.id == id)
+
+
+def first_step(result):
+    return result.summary.steps[0].checklist_id
+
+
+class PackKeys(unittest.TestCase):
+    def follow(self, step, events):
+        pack = {'safeguard-pack': 1, 'id': 'ours', 'needs-library': '1.11', 'overlays': 'durham',
+                'in-force': {'from': '2025-04-01'}, 'reviews': {'checklist': {'learning-shared': step}}}
+        with tempfile.NamedTemporaryFile('w', suffix='.yaml') as file:
+            json.dump(pack, file)
+            file.flush()
+            area = safeguard.Area.open('durham', now='2026-12-31', packs=[file.name])
+        result = follow('durham', events, area=area)
+        return [item.state for item in result.checklist if item.id == 'learning-shared']
+
+    def test_an_act_is_open_from_after_to_until(self):
+        step = {'after': ['review-written'], 'until': ['actions-completed']}
+        for events, states in ((LOCAL, []), (WRITTEN, ['due']), (PUBLISHED, ['due']),
+                               (WRITTEN + 'learning-shared', ['done']),
+                               (PUBLISHED + 'actions-completed', ['not-recorded']),
+                               (PUBLISHED + 'review-closed', ['not-recorded'])):
+            self.assertEqual(self.follow(step, events), states, events)
+
+    def test_it_can_wait_for_another_event(self):
+        step = {'after': ['review-written'], 'waits-for': ['local-review-published']}
+        self.assertEqual([self.follow(step, events) for events in (WRITTEN, PUBLISHED)], [['later'], ['due']])
+
+
+class EarlyActionPlan(unittest.TestCase):
+    def test_a_plan_ends_no_step_whenever_it_is_agreed(self):
+        for area in YEARS:
+            for story in WRITTEN, NO_REVIEW, MET + 'rapid-review-sent local-review-decided local-review-commissioned':
+                events = story.split()
+                expected = open_ids(follow(area, story)) - {'action-plan-agreed'} | {'actions-completed'}
+                for place in range(len(events) + 1):
+                    with self.subTest(area=area, story=story, place=place):
+                        result = follow(area, ' '.join([*events[:place], PLAN, *events[place:]]))
+                        self.assertLessEqual(expected, open_ids(result))
+
+    def test_the_rapid_review_keeps_its_steps(self):
+        for area in YEARS:
+            result = follow(area, 'notification-sent ' + PLAN)
+            self.assertEqual(result.review.stage, 'rapid-review')
+            self.assertLessEqual({'rapid-review-convened', 'facts-gathered', 'actions-completed'}, open_ids(result))
+
+    def test_the_report_keeps_its_date_for_sending(self):
+        before, after = (find(follow('durham', LOCAL + plan), 'report-sent-before-publication') for plan in ('', PLAN))
+        self.assertIsNotNone(before.due)
+        self.assertEqual((after.state, after.due), (before.state, before.due))
+
+    def test_the_actions_follow_a_review_that_is_called_off(self):
+        result = follow('durham', LOCAL + PLAN + 'no-review-decided')
+        self.assertEqual(result.review.stage, 'learning-and-actions')
+        self.assertIn('actions-completed', open_ids(result))
+        self.assertNotIn('local-review-commissioned', open_ids(result))
+
+    def test_the_wait_for_the_national_panel_does_not_lead_over_the_actions(self):
+        result = follow('durham', NO_REVIEW + PLAN)
+        self.assertEqual((find(result, 'panel-answered').state, first_step(result)), ('due', 'actions-completed'))
+
+    def test_stockports_actions_can_be_finished_first(self):
+        early = LOCAL + 'local-review-commissioned ' + PLAN
+        rest = ' review-written report-sent-before-publication local-review-published'
+        moderated = 'actions-completed action-plan-moderated'
+        for steps, stage, status in (('actions-completed', 'moderation', 'open'), (moderated, 'sign-off', 'open'),
+                                     (moderated + ' action-plan-signed-off', None, 'closed')):
+            during, after = follow('stockport', early + steps), follow('stockport', early + steps + rest)
+            self.assertEqual((during.review.stage, list(during.review.breaches)), ('local-review', []))
+            self.assertIn('review-written', open_ids(during))
+            self.assertEqual((after.review.stage, after.status), (stage, status))
+
+    def test_retracting_the_decision_ends_the_wait(self):
+        record = start(open_area('durham', '2026-12-31'), '2026-02-02')
+        entries = {event: record.add(event, at='2026-02-10') for event in (LOCAL + PLAN).split()}
+        self.assertEqual(record.evaluate('2026-02-11').review.stage, 'with-the-panel')
+        record.retract(entries['local-review-decided'], 'Wrong record')
+        self.assertEqual(record.evaluate('2026-02-11').review.stage, 'learning-and-actions')
+
+
+if __name__ == '__main__':
+    unittest.main()
