@@ -136,5 +136,49 @@ class EarlyActionPlan(unittest.TestCase):
         self.assertEqual(record.evaluate('2026-02-11').review.stage, 'learning-and-actions')
 
 
+class OwnSteps(unittest.TestCase):
+    COPIES = {'recommendations-sent-to-department', 'recommendations-sent-to-ofsted'}
+
+    def test_cheshire_wests_executive_endorses_the_report_before_it_is_sent(self):
+        result = follow(CHESHIRE, WRITTEN)
+        self.assertEqual(first_step(result), 'report-endorsed')
+        self.assertIn('Executive', find(result, 'report-endorsed').who)
+        self.assertNotIn('report-endorsed', open_ids(follow(CHESHIRE, LOCAL + 'local-review-commissioned')))
+
+    def test_only_a_published_report_goes_to_the_nspcc(self):
+        publishing = {'published-in-nspcc-repository', 'published-on-own-site', 'local-review-published'}
+        self.assertEqual(open_ids(follow(CHESHIRE, PUBLISHED)) & publishing, {'published-in-nspcc-repository'})
+        for events in WRITTEN + 'publication-withheld', WRITTEN + PLAN + 'publication-withheld', NO_REVIEW + PLAN:
+            pending = with_state(follow(CHESHIRE, events), 'due', 'overdue', 'later')
+            self.assertIn('actions-completed', pending)
+            self.assertEqual(pending & publishing, set(), events)
+
+    def test_stockports_copies_outlast_sending_the_review(self):
+        for events in NO_REVIEW, NO_REVIEW + PLAN, LOCAL + 'local-review-commissioned':
+            self.assertLessEqual(self.COPIES, open_ids(follow('stockport', events)), events)
+
+    def test_copies_that_were_never_sent_are_named_when_they_end(self):
+        for ending in 'panel-answered', 'review-closed':
+            result = follow('stockport', NO_REVIEW + ending)
+            self.assertLessEqual(self.COPIES, {item.id for item in result.ended_undone})
+        self.assertEqual(result.status, 'closed')
+
+    def test_an_imported_review_needs_no_copies(self):
+        record = open_area('stockport', '2021-12-31').create('incident')
+        record.add('imported', stage='with-the-panel', at='2021-12-01')
+        self.assertEqual(open_ids(record.evaluate()) & {*self.COPIES, 'panel-answered'}, {'panel-answered'})
+
+    def test_stockports_brief_and_plan_are_the_practice_improvement_partnerships(self):
+        for events in NO_REVIEW, PUBLISHED:
+            result = follow('stockport', events)
+            for step in 'brief-cascaded', 'action-plan-agreed':
+                item = find(result, step)
+                self.assertEqual((item.state, item.who), ('due', 'the Practice Improvement Partnership'))
+
+    def test_ofsted_is_informed_in_2010_unless_the_criteria_are_not_met(self):
+        self.assertEqual([find(follow('stockport', events, 2011), 'ofsted-told').state == 'due'
+                          for events in ('criteria-met', 'criteria-not-met')], [True, False])
+
+
 if __name__ == '__main__':
     unittest.main()

@@ -409,6 +409,26 @@ mark_once_required (const Walk *walk)
     }
 }
 
+/* An act that closing expects is needed once a review has reached that act's stage in another way.
+ */
+static void
+mark_required_to_close (const Walk *walk)
+{
+  for (guint i = 0; SAFEGUARD_IS_REVIEW_RULING (walk->ruling) && i < walk->progress->n_acts; i++)
+    {
+      const SafeguardActRule *act = safeguard_procedure_get_act (walk->procedure, i);
+
+      for (guint j = 0; act->closes != NULL && j < act->expects->len; j++)
+        {
+          guint expected = g_array_index (act->expects, guint, j);
+          int stage = safeguard_procedure_get_act (walk->procedure, expected)->enters;
+
+          if (stage != SAFEGUARD_NO_STAGE && walk->visited[stage])
+            walk->steps[expected].is_required = TRUE;
+        }
+    }
+}
+
 static void
 mark_steps (Walk *walk)
 {
@@ -636,6 +656,7 @@ safeguard_checklist_add_procedure (SafeguardResult *result,
   mark_stages (&walk);
   mark_steps (&walk);
   mark_once_required (&walk);
+  mark_required_to_close (&walk);
   for (guint i = 0; i < n_stages; i++)
     add_section (&walk, (int)i);
   add_section (&walk, SAFEGUARD_NO_STAGE);
