@@ -384,14 +384,15 @@ class Checklist(unittest.TestCase):
 
 
 class Timetable(unittest.TestCase):
-    NOTIFIED = [AWARE, REVIEWED[0]]
+    TOLD = [AWARE, event('partners-aware', 2)]
+    NOTIFIED = [*TOLD, REVIEWED[0]]
 
     def assert_steps(self, result, *ids):
         self.assertEqual([step.checklist_id.partition('/')[0] for step in result.summary.steps], list(ids))
         self.assertEqual(result.next_steps[0].checklist_id, result.summary.steps[0].checklist_id)
 
     def test_the_steps_of_a_rapid_review_come_before_sending_it(self):
-        record = make('incident', AWARE)
+        record = make('incident', *self.TOLD)
         for (name, fields), ids in [
             (REVIEWED[0], ['information-requested', 'rapid-review-convened']),
             (event('information-requested', 4, agencies=['police', 'school']),

@@ -180,5 +180,30 @@ class OwnSteps(unittest.TestCase):
                           for events in ('criteria-met', 'criteria-not-met')], [True, False])
 
 
+class TellingThePartners(unittest.TestCase):
+    def notify(self, area='durham'):
+        year = YEARS[area]
+        record = start(open_area(area, f'{year}-02-10T12:00'), f'{year}-02-02')
+        record.add('notification-sent', at=f'{year}-02-03')
+        return record
+
+    def test_notifying_leaves_it_open_behind_the_review(self):
+        for area in YEARS:
+            result = self.notify(area).evaluate()
+            steps = [step.checklist_id for step in result.summary.steps]
+            self.assertEqual(find(result, 'partners-aware').state, 'due')
+            self.assertGreater(steps.index('partners-aware'), steps.index('rapid-review-sent'))
+            self.assertEqual(result.summary.urgency, 'by')
+
+    def test_it_ends_when_an_entry_shows_that_they_know(self):
+        for event, fields, state in (('partners-aware', {}, 'done'), ('rapid-review-convened', {}, 'not-recorded'),
+                                     ('information-requested', {'agencies': ['police', 'ICB']}, 'not-recorded'),
+                                     ('information-requested', {'agencies': ['police', 'school']}, 'due'),
+                                     ('partner-signed-off', {'by': 'local-authority'}, 'due')):
+            record = self.notify()
+            record.add(event, fields)
+            self.assertEqual(find(record.evaluate(), 'partners-aware').state, state, (event, fields))
+
+
 if __name__ == '__main__':
     unittest.main()
