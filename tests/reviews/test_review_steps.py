@@ -205,5 +205,29 @@ class TellingThePartners(unittest.TestCase):
             self.assertEqual(find(record.evaluate(), 'partners-aware').state, state, (event, fields))
 
 
+class UndatedPartnersAware(unittest.TestCase):
+    """Stockport notifies on Thursday 10 October 2019, and 15 working days later is 31 October."""
+
+    def tell(self, now, *later, **fields):
+        record = start(open_area('stockport', f'{now}T12:00'), '2019-10-07')
+        record.add('notification-sent', at='2019-10-10')
+        record.add('partners-aware', **fields)
+        for event in later:
+            record.add(event)
+        result = record.evaluate()
+        self.assertEqual(find(result, 'partners-aware').state, 'done')
+        return next((str(clock.due), clock.state) for clock in result.clocks if clock.id == 'rapid-review')
+
+    def test_it_does_not_move_the_review(self):
+        self.assertEqual(self.tell('2019-10-14'), ('2019-10-31', 'running'))
+        self.assertEqual(self.tell('2019-11-18'), ('2019-10-31', 'overdue'))
+
+    def test_an_overdue_review_is_still_late_once_it_is_sent(self):
+        self.assertEqual(self.tell('2019-11-18', 'rapid-review-sent'), ('2019-10-31', 'met-late'))
+
+    def test_the_real_date_starts_the_review(self):
+        self.assertEqual(self.tell('2019-11-01', at='2019-10-14'), ('2019-11-04', 'running'))
+
+
 if __name__ == '__main__':
     unittest.main()
