@@ -229,5 +229,26 @@ class UndatedPartnersAware(unittest.TestCase):
         self.assertEqual(self.tell('2019-11-01', at='2019-10-14'), ('2019-11-04', 'running'))
 
 
+class CareLeavers(unittest.TestCase):
+    DIED = {'child-died': True, 'in-area': True, 'looked-after': False, 'abuse-or-neglect-known-or-suspected': False}
+
+    def evaluate(self, *children):
+        record = open_area('york', '2026-10-06').create('incident')
+        for facts in children:
+            record.add('facts', self.DIED | facts, at='2026-10-05')
+        result = record.evaluate()
+        return result.incident.notifiable, 'care-leaver-under-25' in [question.fact for question in result.questions]
+
+    def test_nobody_is_asked_about_a_child_under_15(self):
+        self.assertEqual([self.evaluate(facts) for facts in ({'age': 0}, {'age': 14}, {'age': 15}, {})],
+                         [('no', False)] * 2 + [('undetermined', True)] * 2)
+
+    def test_a_yes_still_counts(self):
+        self.assertEqual(self.evaluate({'age': 0, 'care-leaver-under-25': True}), ('yes', False))
+
+    def test_an_older_child_in_the_same_incident_is_asked_about(self):
+        self.assertEqual(self.evaluate({'age': 0, 'child': 'A'}, {'age': 17, 'child': 'B'}), ('undetermined', True))
+
+
 if __name__ == '__main__':
     unittest.main()
