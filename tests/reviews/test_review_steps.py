@@ -250,5 +250,41 @@ class CareLeavers(unittest.TestCase):
         self.assertEqual(self.evaluate({'age': 0, 'child': 'A'}, {'age': 17, 'child': 'B'}), ('undetermined', True))
 
 
+class ChangedAnswer(unittest.TestCase):
+    ABUSE = 'abuse-or-neglect-known-or-suspected'
+
+    def make(self, first, later):
+        record = open_area('devon', '2026-12-22').create('incident')
+        record.add('authority-aware', at='2026-09-07')
+        record.add('facts', {'child-died': True, 'in-area': True} | first, at='2026-09-07')
+        record.add('facts', later, at='2026-12-21')
+        return record
+
+    def names_decision(self, result):
+        return any('criteria-not-met' in notice for notice in result.summary.notices)
+
+    def test_the_summary_names_the_decision_but_never_offers_it(self):
+        for later in self.ABUSE, 'non-accidental-injury':
+            result = self.make({self.ABUSE: False}, {later: True}).evaluate()
+            item = find(result, 'notification-sent')
+            self.assertEqual((item.state, str(item.due)), ('overdue', '2026-09-14'))
+            self.assertTrue(self.names_decision(result))
+            self.assertIn('notification-sent', [step.act for step in result.next_steps])
+            self.assertNotIn('criteria-not-met', [step.act for step in (*result.next_steps, *result.checklist)])
+
+    def test_the_dated_decision_restarts_the_time(self):
+        """Five working days from Monday 21 December leave out 25 and 28 December."""
+        record = self.make({self.ABUSE: False}, {self.ABUSE: True})
+        record.add('criteria-not-met', at='2026-09-09')
+        result = record.evaluate()
+        item = find(result, 'notification-sent')
+        self.assertEqual((item.state, str(item.due), self.names_decision(result)), ('due', '2026-12-30', False))
+
+    def test_it_is_not_named_if_the_answer_was_never_no(self):
+        for first in {}, {self.ABUSE: True}, {'child-seriously-harmed': False}:
+            result = self.make(first, {self.ABUSE: True}).evaluate()
+            self.assertEqual((find(result, 'notification-sent').state, self.names_decision(result)), ('overdue', False))
+
+
 if __name__ == '__main__':
     unittest.main()
