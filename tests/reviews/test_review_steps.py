@@ -2,6 +2,7 @@
 """When the steps of a review open and end."""
 import functools
 import json
+import re
 import tempfile
 import unittest
 from datetime import date, timedelta
@@ -284,6 +285,31 @@ class ChangedAnswer(unittest.TestCase):
         for first in {}, {self.ABUSE: True}, {'child-seriously-harmed': False}:
             result = self.make(first, {self.ABUSE: True}).evaluate()
             self.assertEqual((find(result, 'notification-sent').state, self.names_decision(result)), ('overdue', False))
+
+
+class OverdueBefore2018(unittest.TestCase):
+    def evaluate(self, day, facts, *events):
+        record = open_area('stockport', '2018-05-31').create('incident')
+        record.add('authority-aware', at='2018-02-02')
+        record.add('facts', facts, at='2018-02-02')
+        for event in events:
+            record.add(event, at='2018-02-05')
+        return record.evaluate(day)
+
+    def test_the_headline_says_so_once(self):
+        for facts in HARM, HARM | {'child-died': True}, {'child-died': True}:
+            for events in (), ('serious-case-review-decided',):
+                for day, state in ('2018-02-08', 'due'), ('2018-02-20', 'overdue'), ('2018-04-20', 'overdue'):
+                    with self.subTest(facts=facts, events=events, day=day):
+                        result = self.evaluate(day, facts, *events)
+                        self.assertEqual(find(result, 'ofsted-told').state, state)
+                        mentions = re.findall('overdue|was due', result.summary.headline)
+                        self.assertEqual(len(mentions), int(state == 'overdue'))
+
+    def test_it_stops_once_ofsted_is_notified(self):
+        result = self.evaluate('2018-02-20', HARM, 'ofsted-told')
+        self.assertEqual(find(result, 'ofsted-told').state, 'done')
+        self.assertNotIn('overdue', result.summary.headline)
 
 
 if __name__ == '__main__':
