@@ -378,7 +378,8 @@ leave_first_stage (SafeguardProceedingRuling *self, SafeguardRecord *chronology)
 static SafeguardRecord *
 make_chronology (SafeguardProceedingRuling *self, SafeguardRecord *entered, guint first_visit)
 {
-  g_autoptr (SafeguardRecord) whole = safeguard_responses_filter (self->procedure, entered);
+  g_autoptr (SafeguardRecord) whole
+      = safeguard_responses_filter (self->procedure, &self->parties, entered);
   g_autoptr (SafeguardRecord) record = first_visit > 0
                                            ? list_since_closure (self, whole, first_visit)
                                            : list_current (self, whole);

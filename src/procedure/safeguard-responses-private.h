@@ -3,6 +3,7 @@
 
 #include "safeguard-procedure-private.h"
 
-/* @record without the responses that must not meet a stage's "respond within". (transfer full) */
+/* @record without the responses that must not meet a timescale. (transfer full) */
 SafeguardRecord *safeguard_responses_filter (SafeguardProcedure *procedure,
+                                             const SafeguardParties *parties,
                                              SafeguardRecord *record);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Decides which responses count for a stage that says "respond within". */
+/* Decides which responses count towards a dispute's timescales. */
 #include "safeguard-responses-private.h"
 
+#include "safeguard-outsiders-private.h"
 #include "safeguard-proceeding-private.h"
 #include "safeguard-short-mark-private.h"
 
@@ -39,23 +40,19 @@ find_act (SafeguardProcedure *procedure, SafeguardEvent *event)
   return act != SAFEGUARD_NO_ACT ? safeguard_procedure_get_act (procedure, (guint)act) : NULL;
 }
 
-/* Two kinds do not count. One is from whoever raised the disagreement. The other is followed by an
- * escalation on the same date, and would otherwise meet the next stage's timescale too. Leaving a
- * stage meets that stage's own. */
-SafeguardRecord *
-safeguard_responses_filter (SafeguardProcedure *procedure, SafeguardRecord *record)
+/* Two kinds do not meet a stage's "respond within". One is from whoever raised the disagreement.
+ * The other is followed by an escalation on the same date, and would otherwise meet the next
+ * stage's timescale too. Leaving a stage meets that stage's own. */
+static void
+leave_out_for_stages (SafeguardProcedure *procedure,
+                      SafeguardRecord *record,
+                      const guint *order,
+                      GHashTable *left_out)
 {
-  if (!has_time_to_respond (procedure))
-    return g_object_ref (record);
-
-  g_autofree guint *order = safeguard_record_order (record);
-  g_autoptr (GHashTable) left_out = g_hash_table_new (NULL, NULL);
   g_autoptr (GPtrArray) responses = g_ptr_array_new (); /* at the current stage */
-  SafeguardRecord *counted = SAFEGUARD_RECORD (safeguard_chronology_new ());
-  guint n = safeguard_record_get_n_events (record);
   const char *challenger = NULL;
 
-  for (guint i = 0; i < n; i++)
+  for (guint i = 0; i < safeguard_record_get_n_events (record); i++)
     {
       SafeguardEvent *event = safeguard_record_peek_event (record, order[i]);
       const SafeguardActRule *act = find_act (procedure, event);
@@ -78,7 +75,51 @@ safeguard_responses_filter (SafeguardProcedure *procedure, SafeguardRecord *reco
             g_hash_table_add (left_out, response);
         }
     }
-  for (guint i = 0; i < n; i++)
+}
+
+static void
+leave_out_outsiders (SafeguardProcedure *procedure,
+                     const SafeguardParties *parties,
+                     SafeguardRecord *record,
+                     const guint *order,
+                     GHashTable *left_out)
+{
+  g_autoptr (SafeguardOutsiders) outsiders = safeguard_outsiders_new (procedure, parties);
+
+  for (guint i = 0; i < safeguard_record_get_n_events (record); i++)
+    {
+      SafeguardEvent *event = safeguard_record_peek_event (record, order[i]);
+      const SafeguardActRule *act = find_act (procedure, event);
+
+      if (act == NULL)
+        continue;
+      if (act->role == SAFEGUARD_ACT_BEGINS)
+        safeguard_outsiders_read_raising (outsiders, event);
+      else if (g_str_equal (act->id, RESPONDED) && safeguard_outsiders_sent (outsiders, event))
+        g_hash_table_add (left_out, event);
+    }
+}
+
+SafeguardRecord *
+safeguard_responses_filter (SafeguardProcedure *procedure,
+                            const SafeguardParties *parties,
+                            SafeguardRecord *record)
+{
+  if (safeguard_procedure_find_act (procedure, RESPONDED, NULL) == SAFEGUARD_NO_ACT)
+    return g_object_ref (record);
+
+  g_autofree guint *order = safeguard_record_order (record);
+  g_autoptr (GHashTable) left_out = g_hash_table_new (NULL, NULL);
+
+  leave_out_outsiders (procedure, parties, record, order, left_out);
+  if (has_time_to_respond (procedure))
+    leave_out_for_stages (procedure, record, order, left_out);
+  if (g_hash_table_size (left_out) == 0)
+    return g_object_ref (record);
+
+  SafeguardRecord *counted = SAFEGUARD_RECORD (safeguard_chronology_new ());
+
+  for (guint i = 0; i < safeguard_record_get_n_events (record); i++)
     if (!g_hash_table_contains (left_out, safeguard_record_peek_event (record, i)))
       safeguard_record_store (counted, safeguard_record_peek_event (record, i));
 

@@ -611,5 +611,42 @@ class Names(unittest.TestCase):
         self.assertEqual(items(record)['response/1'].state, 'done')
 
 
+class OutsideReplies(unittest.TestCase):
+    def reply(self, parties, by, area=AREA):
+        """The first of the parties raises the dispute."""
+        record = area.create('dispute')
+        record.add('raised', at='2026-10-05', by=parties[0], parties=parties, kind='between-practitioners')
+        record.add('responded', {'by': by} if by else {}, at='2026-10-06')
+        return record.evaluate('2026-10-06T18:00')
+
+    def state(self, parties, by):
+        return next(item.state for item in self.reply(parties, by).checklist if item.id == 'response/1')
+
+    def test_an_agency_that_is_not_a_party_completes_no_response(self):
+        for parties, by in ((['school', 'local-authority'], 'police'), (['school', 'local-authority'], 'midwife'),
+                            (['school', 'local-authority', 'health'], 'probation'), (['health', 'police'], 'GP'),
+                            (['local-authority', 'Elm Academy'], 'Oak Academy')):
+            self.assertEqual(self.state(parties, by), 'due', (parties, by))
+            self.assertTrue(any('Entry e2' in notice for notice in self.reply(parties, by).summary.notices))
+
+    def test_a_reply_that_may_be_for_a_party_counts(self):
+        for by in 'social worker', 'MASH', 'line managers', None:
+            self.assertEqual(self.state(['school', 'local-authority'], by), 'done', by)
+        for parties, by in ((['school', 'health'], 'midwife'), (['school', 'nhs-trust'], 'health'),
+                            (['local-authority', 'Elm Academy'], 'DSL'), (['local-authority', 'school'], 'Oak Academy'),
+                            (['local-authority', 'Elm Academy'], 'elm academy'), (['school'], 'police')):
+            self.assertEqual(self.state(parties, by), 'done', (parties, by))
+
+    def test_it_meets_no_timescale(self):
+        with tempfile.TemporaryDirectory() as folder:
+            path = Path(folder, 'ours.yaml')
+            overlay = OVERLAY.replace('2 working days', 'respond within 2 working days')
+            path.write_text(overlay % 'Managers: 3 working days')
+            area = safeguard.Area.open('rutland', now='2026-11-05', packs=[path])
+        for by, expected in ('Elm Academy', ['met']), ('Oak Academy', ['running']), ('police', ['running']):
+            clocks = self.reply(['local-authority', 'Elm Academy'], by, area).clocks
+            self.assertEqual([clock.state for clock in clocks if str(clock.due) == '2026-10-07'], expected, by)
+
+
 if __name__ == '__main__':
     unittest.main()

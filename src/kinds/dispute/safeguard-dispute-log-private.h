@@ -54,6 +54,8 @@ typedef struct
   gboolean has_reply;          /* to what the challenger last said */
   SafeguardDayNumber answered; /* when the last response that was awaited came */
   GPtrArray *awaited;          /* the names of the agencies that are known not to have responded */
+
+  SafeguardEvent *outside_reply; /* the last from an agency that is not a party; or NULL */
 } SafeguardDisputeStage;
 
 typedef enum

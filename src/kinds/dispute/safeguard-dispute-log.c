@@ -10,6 +10,7 @@
 #include "safeguard-stage-responder-private.h"
 #include "safeguard-join-private.h"
 #include "safeguard-dispute-steps-private.h"
+#include "safeguard-outsiders-private.h"
 #include "safeguard-roster-private.h"
 
 #define UNNAMED_CHALLENGER "the agency that raised it"
@@ -28,6 +29,7 @@ typedef struct
   GHashTable *levels;     /* those reached so far */
   GHashTable *joint;      /* the escalations that are not further steps */
   guint n_raised;
+  SafeguardOutsiders *outsiders;
 } Reader;
 
 static const char *
@@ -526,6 +528,11 @@ read_response (const Reader *self, SafeguardDisputeStage *stage, SafeguardEvent 
   const char *party = find_side (self, event);
 
   add_entry (self, stage->responses, event, SAFEGUARD_FIELD_RESPONSE);
+  if (safeguard_outsiders_sent (self->outsiders, event))
+    {
+      stage->outside_reply = event;
+      return;
+    }
   if (party != NULL && party == self->challenger)
     {
       await_others (self, stage);
@@ -599,6 +606,8 @@ read_event (Reader *self, SafeguardEvent *event)
     }
   follow (self, event, act);
   self->n_raised += act->role == SAFEGUARD_ACT_BEGINS;
+  if (act->role == SAFEGUARD_ACT_BEGINS)
+    safeguard_outsiders_read_raising (self->outsiders, event);
 
   SafeguardDisputeStage *stage = get_last (log);
 
@@ -740,13 +749,16 @@ safeguard_dispute_log_new (SafeguardResult *result)
   g_autoptr (GPtrArray) sides = g_ptr_array_new ();
   g_autoptr (GHashTable) joint
       = safeguard_dispute_find_joint_escalations (result->context.history, ruling->procedure);
+  g_autoptr (SafeguardOutsiders) outsiders
+      = safeguard_outsiders_new (ruling->procedure, &ruling->parties);
   Reader reader = {.log = self,
                    .ruling = ruling,
                    .actors = safeguard_procedure_peek_actors (ruling->procedure),
                    .names = names,
                    .sides = sides,
                    .levels = levels,
-                   .joint = joint};
+                   .joint = joint,
+                   .outsiders = outsiders};
   g_autoptr (GPtrArray) events = safeguard_history_sort_events (result->context.history);
 
   self->outcome = ruling->progress->outcome;
