@@ -22,7 +22,8 @@ class RefundSigns(unittest.TestCase):
         for sheet in SHEETS:
             for cell, total in (('(120.00)*', 188_000), ('£(120.00)*', 188_000), ('(£120)**', 188_000),
                                 ('-£120*', 188_000),
-                                ('£-120.000001', 188_000), ('120*', 212_000)):
+                                ('£-120.000001', 188_000), ('120*', 212_000),
+                                ('7.0000000000000007E-2', 200_007), ('-7.0000000000000007E-2', 199_993)):
                 with self.subTest(sheet, cell=cell):
                     amounts, provisional = read(sheet, cell)
                     self.assertIn(total, amounts)

@@ -78,18 +78,24 @@ safeguard_office_read_signed (const char *text, double *number)
     return FALSE;
 
   const char *digits = strpbrk (text, DIGITS);
+  double size;
+  const char *end = read_number (digits, &size);
   g_autoptr (GString) marks = g_string_new (NULL);
 
   for (const char *c = text; *c != '\0'; c++)
-    if (strchr ("()<>-+", *c) != NULL)
-      g_string_append_c (marks, *c);
+    {
+      /* A workbook stores 0.07 as 7.0000000000000007E-2, where the minus is not its sign. */
+      gboolean is_in_number = c >= digits && c < end;
+
+      if (!is_in_number && strchr ("()<>-+", *c) != NULL)
+        g_string_append_c (marks, *c);
+    }
 
   gboolean is_negative = g_str_equal (marks->str, "-") || g_str_equal (marks->str, "()");
 
   if (!is_negative && strpbrk (marks->str, "()-") != NULL)
     return FALSE;
-  read_number (digits, number);
-  *number *= is_negative ? -1 : 1;
+  *number = is_negative ? -size : size;
 
   return TRUE;
 }
