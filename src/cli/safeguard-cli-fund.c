@@ -95,7 +95,7 @@ is_in_summary (JsonObject *answer, JsonObject *finding)
 static const char *
 whose (JsonObject *finding)
 {
-  static const char *const names[] = {"who", "heading", "what", "reserve"};
+  static const char *const names[] = {"who", "heading", "label", "what", "reserve"};
   JsonObject *arguments = safeguard_json_object (finding, "args");
 
   for (guint i = 0; i < G_N_ELEMENTS (names); i++)

@@ -55,15 +55,6 @@ get_unspent (const SafeguardCommitment *commitment)
   return MAX (commitment->pence - commitment->paid - commitment->released, 0);
 }
 
-/* The id of an imported row or a commitment means nothing to a reader. (transfer full) */
-static char *
-name_act (const SafeguardBook *self, const SafeguardFundAct *act)
-{
-  return act->source_hash != 0 || act->type == SAFEGUARD_FUND_COMMITTED
-             ? g_strdup (safeguard_book_name_subject (self, act))
-             : safeguard_fund_act_describe (act);
-}
-
 void
 safeguard_book_except_act (SafeguardBook *self,
                            const SafeguardFundAct *act,
@@ -71,14 +62,20 @@ safeguard_book_except_act (SafeguardBook *self,
                            const char *clause,
                            const char *other)
 {
-  g_autofree char *what = name_act (self, act);
+  /* The id of an imported row or a commitment means nothing to a reader. Programs may still read a
+   * commitment's id from "what". */
+  const char *heading = safeguard_book_name_subject (self, act);
+  g_autofree char *what
+      = act->source_hash != 0 ? g_strdup (heading) : safeguard_fund_act_describe (act);
+  const char *label = act->type == SAFEGUARD_FUND_COMMITTED ? heading : what;
   g_autofree char *when = safeguard_moment_to_text (&act->moment);
 
   safeguard_book_except (
       self, safeguard_fund_act_get_year (act),
       safeguard_finding_about (
-          act->id, safeguard_finding_new (code, safeguard_funding_cite (self->funding, clause),
-                                          NULL, "what", what, "when", when, "other", other, NULL)));
+          act->id,
+          safeguard_finding_new (code, safeguard_funding_cite (self->funding, clause), NULL, "what",
+                                 what, "label", label, "when", when, "other", other, NULL)));
 }
 
 /* --- the business case */

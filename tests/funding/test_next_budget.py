@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The budget paper has what a board needs to set next year's budget. Amounts are entered in pounds."""
+import json
 import tempfile
 import unittest
 
@@ -72,6 +73,9 @@ class Paper(unittest.TestCase):
             [message] = self.fund.find(code)
             self.assertIn('Annual conference', message)
         self.assertNotRegex(self.paper().decode(), rf'(?i)\b{order}\b|Call Jo')
+        findings = json.loads(self.fund.record.evaluate(NOW).to_json())['findings']
+        self.assertEqual({one['code']: one['args']['what'] for one in findings if one.get('event') == order},
+                         {'commitment-outstanding': order, 'fund-over-committed': f'committed {order}'})
 
 
 if __name__ == '__main__':
