@@ -181,6 +181,29 @@ settle_undated (SafeguardMappedExtract *self, guint position)
         "then delete it.");
 }
 
+/* Whether each amount in the row at @position has fewer than two others above it in its column. */
+static gboolean
+has_too_few_above (const SafeguardMappedExtract *self, guint position)
+{
+  const SafeguardFundMapping *mapping = self->columns.mapping;
+  const int amounts[] = {mapping->amount, mapping->debit, mapping->credit};
+  const SafeguardMappedRow *rows = &g_array_index (self->rows, SafeguardMappedRow, 0);
+
+  for (guint i = 0; i < G_N_ELEMENTS (amounts); i++)
+    {
+      guint n_above = 0;
+
+      if (amounts[i] < 0 || read_amount (&self->columns, rows[position].row, amounts[i]) == 0)
+        continue;
+      for (guint j = 0; j < position && n_above < 2; j++)
+        n_above += read_amount (&self->columns, rows[j].row, amounts[i]) != 0;
+      if (n_above == 2)
+        return FALSE;
+    }
+
+  return TRUE;
+}
+
 static gboolean
 may_be_dated_total (const SafeguardMappedExtract *self, guint position)
 {
@@ -192,8 +215,8 @@ may_be_dated_total (const SafeguardMappedExtract *self, guint position)
 
   if (*folded != '\0' && !is_label (folded))
     return FALSE;
-  /* No row of a bank statement has a code, and it can have two equal payments. */
-  if (column < 0 && position < 2)
+  /* No row of a bank statement has a code, and it can have two equal payments or receipts. */
+  if (column < 0 && has_too_few_above (self, position))
     return FALSE;
 
   return compare (self, (Above){position, FALSE}).is_equal

@@ -174,6 +174,17 @@ class Misread(Import):
             self.assertEqual(list(warnings), ['import-row-may-be-total'] * warns)
             self.assertEqual(sum(self.spent().values()), 9_220 + pounds)
 
+    def test_two_equal_receipts_in_a_bank_statement_are_not_a_total(self):
+        headings = 'Date', 'Details', 'Out', 'In'
+        bank = {'columns': dict(zip(('date', 'description', 'debit', 'credit'), headings)),
+                'identity': None, 'money-in': None,
+                'rules': [{'when': {'description': 'Share'}, 'then': RULES[-2]['then']}, {'then': OTHER}]}
+        rows = ('01/05/2026', 'Share', '', 500), ('08/05/2026', 'Room', 120, ''), ('09/05/2026', 'Food', 30, '')
+        for last, warns in (('Share', '', 500), False), (('May', 150, ''), True):
+            self.setUp()
+            warnings = self.warn(export(*rows, ('31/05/2026', *last), headings=headings), **bank)
+            self.assertEqual(list(warnings), ['import-row-may-be-total'] * warns)
+
     def test_a_balance_that_is_taken_as_spending(self):
         for code, details, warns in (('', 'Balance brought forward', True), ('', 'Bal B/F', True), ('', 'B/fwd', True),
                                      (1000, 'Opening balance', True), (9100, 'Balance brought forward', False),
