@@ -40,7 +40,7 @@ class BoardNames(unittest.TestCase):
             with self.subTest(owner=owner, wanted=wanted):
                 self.assertEqual(list_marks(owner, wanted), marks)
                 year = safeguard.Year([meeting(owner)], on=NOW, owner=wanted)
-                self.assertEqual(len(list(year.table('actions'))), len(marks))
+                self.assertEqual([dict(row).get('unplaced', False) for row in year.table('actions')], marks)
                 self.assertEqual('not certain' in str(year), marks == [True])
 
     def test_a_search_for_one_person_gains_nothing(self):
