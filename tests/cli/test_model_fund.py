@@ -377,7 +377,8 @@ class Expired(CommandTest):
             return self.answer('duties', '--policy', 'stockport', option, '--at', '2026-12-24')['entries']
 
         self.assertEqual({(one['started'], one['due'], one['basis']) for one in entries('--lapsed')},
-                         {('2019-09-29', '2026-09-28', 'expired'), ('2019-09-29', '2026-09-30', 'guidance')})
+                         {('2019-09-29', '2026-09-28', 'expired'), ('2019-09-29', '2026-09-30', 'guidance'),
+                          ('2019-09-29', '2027-04-01', 'law')})
         self.assertEqual({one['due'] for one in entries('--model') if one['assumed']}, {None})
 
     def test_ongoing_duties_are_kept(self):
