@@ -57,7 +57,7 @@ test('an export is listed, and a partner’s filter keeps shared and protective 
   await page.locator('#due-dates').getByText(/\bA3/).first().waitFor();
   assert.deepEqual(await listed(), ['A3', 'A5', 'A1']);
   assert.match(await page.innerText('#urgent'), /C-1/);
-  assert.equal((await saved(page, page.getByRole('button', {name: 'Save the spreadsheet'}))).name, 'what-is-due-2026-12-24.xlsx');
+  assert.equal((await saved(page, page.getByRole('button', {name: 'Save the spreadsheet'}))).name, 'what-is-due-The-probation-service-2026-12-24.xlsx');
 });
 
 task('several saved records give one list of what is due', () => pages, async ({open, check}) => {

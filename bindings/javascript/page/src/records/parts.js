@@ -47,10 +47,11 @@ export async function listDue(files, options, tools) {
  * @param {File[]} files
  * @param {string | null} id of the record, if there is only one
  * @param {import('../types').Tools} tools
+ * @param {string | null} [owner] the agency whose own calendar it is
  */
-export async function saveCalendar(files, id, tools) {
-  const diary = await listDue(files, {stamp: tools.now(), icalendar: true}, tools);
-  saveFile(fileName(['due-dates', id], 'ics', tools), diary.icalendar, 'text/calendar');
+export async function saveCalendar(files, id, tools, owner = null) {
+  const diary = await listDue(files, {stamp: tools.now(), icalendar: true, owner}, tools);
+  saveFile(fileName(['due-dates', id, owner], 'ics', tools), diary.icalendar, 'text/calendar');
 }
 
 /**

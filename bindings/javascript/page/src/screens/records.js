@@ -29,6 +29,7 @@ const waiting = [];
 /** @type {Map<string, {file: File, reason: string}>} the files that could not be opened, by name */
 const unread = new Map();
 const choice = {owner: ''};
+const chosenOwner = () => choice.owner || null;
 
 export const listedAnswers = () => listed.map(one => one.answers);
 
@@ -114,7 +115,8 @@ async function findDanger(row, {alarms}) {
  */
 export function records(tools) {
   const page = element('div', {});
-  const node = element('div', {class: 'sg-record'}, element('h1', {class: 'govuk-heading-l', tabindex: -1}, TITLE), page);
+  const loading = element('p', {class: 'govuk-body', id: 'loading'}, 'Loading your records. This can take a few seconds.');
+  const node = element('div', {class: 'sg-record'}, element('h1', {class: 'govuk-heading-l', tabindex: -1}, TITLE), loading, page);
   let latest = 0;
 
   /** @param {Row} row @param {string} [about] */
@@ -127,8 +129,9 @@ export function records(tools) {
     isUnsaved(row.listed.answers) ? element('strong', {class: 'sg-tag'}, 'Not saved') : null);
 
   async function saveSpreadsheet() {
-    const {workbook} = await listDue(listFiles(), {'with-workbook': true}, tools);
-    saveWorkbook(fileName(['what-is-due'], 'xlsx', tools), workbook);
+    const owner = chosenOwner();
+    const {workbook} = await listDue(listFiles(), {'with-workbook': true, owner}, tools);
+    saveWorkbook(fileName(['what-is-due', owner], 'xlsx', tools), workbook);
   }
 
   function closeAll() {
@@ -162,7 +165,7 @@ export function records(tools) {
       element('div', {class: 'sg-buttons'},
         button('Save the spreadsheet', () => saveSpreadsheet().catch(tools.fail)),
         button(tasks.some(task => task.due) ? 'Add to my calendar' : 'Update my calendar',
-          () => saveCalendar(listFiles(), rows.length === 1 ? rows[0].record.id : null, tools).catch(tools.fail)),
+          () => saveCalendar(listFiles(), rows.length === 1 ? rows[0].record.id : null, tools, chosenOwner()).catch(tools.fail)),
         button('Print', () => window.print()), button('Close these records', closeAll)),
       ...dueList(answer, owner => listDue(listFiles(), {'with-tables': true, owner}, tools), linkTask, choice, tools.fail),
       element('h2', {class: 'govuk-heading-m'}, 'Records in this list'),
@@ -173,6 +176,7 @@ export function records(tools) {
   async function draw() {
     const mine = ++latest;
     markOutOfDate(page, true);
+    loading.hidden = page.hasChildNodes();
     const errors = [...await readWaiting(), ...[...unread.values()].map(one => one.reason)];
     const answer = listed.length > 0 ? await listDue(listFiles(), {'with-tables': true}, tools) : null;
     /** @type {Row[]} */
@@ -197,6 +201,7 @@ export function records(tools) {
         return;
     }
     markOutOfDate(page, false);
+    loading.hidden = true;
     const danger = mostCertain(dangers);
     page.replaceChildren(
       ...rows.length > 0 ? results(rows, answer) : [paragraph('Open the records that you saved from this page to see what is due.')],
