@@ -63,7 +63,7 @@ task('a local review that is already under way is put on hold', () => pages, asy
   await check('review-under-way');
   assert.equal(await page.innerText('.sg-answer__when'), 'By Mon 4 Jan 2027 (suggested)');
   // Six months from the decision.
-  assert.match(await page.textContent('.sg-checklist'), /Mon 1 Mar 2027/);
+  assert.match(await page.textContent('.sg-two > :first-child'), /Mon 1 Mar 2027/);
   assert.equal(await page.locator('.sg-tag--overdue, .sg-answer--today').count(), 0);
 
   const text = await save(page);
@@ -97,7 +97,8 @@ task('a subgroup’s action is on its next agenda until it is completed', () => 
 
   const text = await save(page);
   page = await reopen(await open('', JANUARY), text);
-  assert.match(await page.innerText('.sg-checklist'), /Audit ten cases[^]*Overdue/);
+  assert.match(await page.innerText('.sg-meeting-card'), /Audit ten cases[^]*was due on Mon 4 Jan 2027/);
+  assert.equal(await page.locator('.sg-checklist').getByText('Audit ten cases').count(), 0);
   assert.match(await agenda(page, '4/2/2027'), /4 February 2027[^]*Audit ten cases/);
   await check('meeting-action');
   assert.equal(await page.locator('.govuk-error-summary:visible').count(), 0);

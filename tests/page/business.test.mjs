@@ -162,7 +162,7 @@ test('lists and another program’s fields can be erased, and each return is sti
   await page.getByLabel('Why are you erasing this?').fill('It names someone');
   await press(page, 'Erase its text and lists');
   assert.doesNotMatch((await save(page)).text, /Academy/);
-  assert.match(await page.innerText('.sg-checklist'), /Erased 1 in e2[^]*15 Jan 2027[^]*Erased 2 in e2[^]*15 Jan 2027/);
+  assert.match(await page.innerText('.sg-two > :first-child'), /Erased 1 in e2[^]*15 Jan 2027[^]*Erased 2 in e2[^]*15 Jan 2027/);
 });
 
 test('a removed entry can be read until it is erased', async () => {

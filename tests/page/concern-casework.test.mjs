@@ -38,7 +38,8 @@ task('a school writes three notes, refers, chases and challenges a refusal', () 
   }
   await click(page, '#q-suggestion-neglect-q-yes');
   await press(page, 'Continue to the record');
-  assert.notEqual(await page.locator('.sg-tag--advice').count(), 0);
+  // Advice can be recorded too, in the summary or below it.
+  assert.ok(await page.locator('.sg-steps > li', {hasText: 'safeguarding lead'}).getByRole('button').first().isVisible());
   assert.equal(await page.locator('li:has(.sg-tag--advice) button').count(), await page.locator('.sg-tag--advice').count());
   await press(page, FIRST_STEP);
   await press(page, ADD);

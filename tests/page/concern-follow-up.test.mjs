@@ -70,7 +70,7 @@ task('a social worker takes a referral through to closure', () => pages, async (
   await press(page, 'Continue to the record');
   await add('Referral received');
   // 1 and 45 working days, with three bank holidays.
-  assert.match(await page.innerText('.sg-due'), /Tuesday 29 December 2026[^]*Tuesday 2 March 2027/);
+  assert.match((await page.locator('.sg-timescale').allInnerTexts()).join(), /Tuesday 29 December 2026[^]*Tuesday 2 March 2027/);
   assert.ok((await page.locator('#answer').boundingBox()).y < (await page.locator('#level').boundingBox()).y, 'the action comes first');
   await check('referral-received');
   await add('Referral accepted: Decision on a referral');
@@ -78,7 +78,7 @@ task('a social worker takes a referral through to closure', () => pages, async (
 
   const later = await openFile(await open('', {now: new Date('2027-02-01T10:00:00Z')}), first);
   await add('Child seen', later);
-  await add('Record as done: Child and family assessment', later);
+  await add('Record this step', later);
   await add('Case closed', later);
   assert.equal(await later.innerText('#record-status'), 'Status: Closed');
   assert.match((await chronology(later)).at(-1), /1 Feb\w* 2027[^]*Case closed/);

@@ -155,7 +155,7 @@ test('a concern is followed to closure, and a new report opens it again', async 
   assert.ok((await page.locator('.sg-entries').last().innerText()).includes(checklist.find(item => item.id === id).done_label));
 
   assert.equal(await page.innerText('#record-status'), 'Status: Closed');
-  assert.match(await page.getByRole('region', {name: 'Other steps'}).textContent(), /assessment.*Not needed.*No further action/);
+  assert.match(await page.textContent('.sg-checklist'), /assessment.*Not needed.*No further action/);
   await checkScreen(page, 'concern-closed');
   await page.goBack();
   await press('Yes, the same child');
@@ -207,9 +207,9 @@ test('a step that is recorded with the due dates is still there on the concern s
   await type(page, '#q-known', NEGLECT);
   await sayNewConcern(page);
   await press('Continue to the record');
-  await press('Referral received');
+  await press('Record this step');
   await press('Add to the record');
-  await page.getByRole('region', {name: 'All due dates'}).getByText('Tuesday 29 December 2026').first().waitFor();
+  await page.locator('.sg-timescale').getByText('Tuesday 29 December 2026').first().waitFor();
   await page.goBack();
   await press('Yes, the same child');
   assert.ok((await page.innerText('.sg-earlier')).includes(NEGLECT));

@@ -179,7 +179,7 @@ test('the check for danger can be answered beside the due dates', async () => {
     await press(page, 'Record whether a child is in danger');
     await page.getByRole('radio', {name: answer, exact: true}).check();
     await press(page, 'Add to the record');
-    await page.locator('#all-due-dates').waitFor();
+    await page.locator('.sg-timescale').first().waitFor();
     assert.doesNotMatch(await page.innerText('#screen'), /whether a child is in danger/);
     assert.equal(await page.locator('#loud').isVisible(), answer === 'Yes');
   }
@@ -192,7 +192,7 @@ test('a concern with no timescale offers the event that starts one', async () =>
   await press(page, 'Referral received');
   await press(page, 'Add to the record');
   // 1 working day after Thursday 24 December, with two bank holidays.
-  assert.match(await page.innerText('.sg-due'), /29 Dec/);
+  assert.match((await page.locator('.sg-timescale').allInnerTexts()).join(), /29 Dec/);
 });
 
 test('the 999 line is red while any open record has danger', async () => {

@@ -13,8 +13,12 @@ before(async () => {
 });
 after(() => pages.close());
 
+const ACCEPTED = /^Record: Referral accepted$|^Referral accepted: /;
+
 const rows = (page, name) => page.getByRole('region', {name, exact: true}).locator('ol > li').allInnerTexts();
-const dates = page => page.getByRole('region', {name: 'All due dates'}).locator('li p > strong:first-child').allInnerTexts();
+const timeOf = text => Date.parse(text.replace(' at ', ' ')) || 0;
+const dates = async page => (await page.locator('li .sg-timescale p > strong:first-child').allInnerTexts()).sort((a, b) => timeOf(a) - timeOf(b));
+const taskOf = (page, name) => page.locator('li:has(.sg-timescale)').filter({hasText: name}).innerText();
 const errors = page => page.locator('.govuk-error-summary li').allInnerTexts();
 
 async function send(page, when, button = 'Show the due dates') {
@@ -37,13 +41,13 @@ task('due dates after a referral', () => pages, async ({open, check}) => {
   await check('due-first');
   await send(page, '21/12/2026');
   assert.deepEqual(await dates(page), ['Tuesday 22 December 2026', 'Thursday 25 February 2027']);
-  assert.match((await rows(page, 'All due dates'))[0], /Overdue\s+Decision on a referral\s+1 working day after Monday 21 December[^]*Who: the local authority/);
+  assert.match(await taskOf(page, 'Decision on a referral'), /Who: [^]*Overdue\s+Decision on a referral: 1 working day after Monday 21 December/);
   assert.match(await page.innerText('#answer'), /referral/);
   await check('due-dates');
   await page.getByText('How this date was counted').last().click();
   await page.getByText('bank holiday: Christmas Day').waitFor();
 
-  await press(page, 'Referral accepted: Decision on a referral');
+  await press(page, ACCEPTED);
   await send(page, '18/12/2026', 'Add to the record');
   assert.match((await errors(page))[0], /Fri 18 Dec 2026 does not count, because the timescale started on Mon 21 Dec 2026/);
   await check('due-form');
@@ -53,7 +57,7 @@ task('due dates after a referral', () => pages, async ({open, check}) => {
   await chooseEvent(page, 'Strategy discussion held');
   await send(page, '23/12/2026', 'Add to the record');
   assert.deepEqual(await dates(page), ['Now', 'Monday 18 January 2027', 'Thursday 25 February 2027']);
-  await press(page, 'Initial child protection conference held: Initial child protection conference');
+  await press(page, /^(Record: )?Initial child protection conference held($|: )/);
   await press(page, 'Add to the record');
   assert.match((await rows(page, 'Done')).at(-1), /conference Done on time/);
   assert.deepEqual(await dates(page), ['Tuesday 12 January 2027', 'Thursday 25 February 2027', 'Wednesday 24 March 2027']);
@@ -68,7 +72,7 @@ task('due dates after a referral', () => pages, async ({open, check}) => {
   assert.deepEqual([record.area, ...record.events.map(({type, at}) => `${type} ${at}`)], ['kent', 'referral-received 2026-12-21',
     'referral-decided 2026-12-23', 'strategy-discussion 2026-12-23', 'initial-conference-held 2026-12-24']);
   const later = await reopen(await open('', {now: new Date('2027-01-14T10:00:00Z')}), record);
-  assert.match((await rows(later, 'All due dates'))[0], /^Tuesday 12 January 2027 Overdue/);
+  assert.match(await taskOf(later, 'Tuesday 12 January'), /Tuesday 12 January 2027 Overdue/);
 });
 
 task('other events and single timescales', () => pages, async ({open, check}) => {
@@ -114,7 +118,7 @@ test('a serious incident begins with the notification', async () => {
     'Make sure the child and any other children there are safe. Notify the national panel by Tue 5 Jan 2027.');
   assert.match(await page.innerText('.sg-answer__when'), /^By Tue 5 Jan 2027/);
   assert.match(await page.innerText('.sg-steps'), /rapid review[^]*by Tue 19 Jan 2027 if the panel is notified today/);
-  assert.match((await rows(page, 'All due dates'))[0], /^Tuesday 5 January 2027\s+Notification of a serious incident/);
+  assert.match(await page.innerText('.sg-steps'), /Notify the national panel[^]*by Tue 5 Jan 2027/);
 });
 
 test('a record from the concern screen shows its danger and its due dates', async () => {
@@ -148,7 +152,7 @@ async function afterReferral() {
 
 test('a correction that makes a step too early is queried, and can be kept', async () => {
   const page = await afterReferral();
-  await press(page, 'Referral accepted: Decision on a referral');
+  await press(page, ACCEPTED);
   await send(page, '22/12/2026', 'Add to the record');
   await page.getByText('See or change every entry').click();
   await page.getByRole('button', {name: /^Change.*Referral received/}).click();
@@ -163,9 +167,9 @@ test('Back returns to the first form, and then to the start page', async () => {
   const page = await afterReferral();
   const reference = await page.innerText('.sg-of');
   const back = page.locator('#back a');
-  await press(page, 'Referral accepted: Decision on a referral');
+  await press(page, ACCEPTED);
   await back.click();
-  await page.getByRole('region', {name: 'All due dates'}).waitFor();
+  await page.locator('.sg-timescale').first().waitFor();
   await back.click();
   assert.equal(await page.inputValue('#q-when'), '21/12/2026');
   await send(page, '22/12/2026');
@@ -174,7 +178,7 @@ test('Back returns to the first form, and then to the start page', async () => {
   await page.goBack();
   await page.locator('#q-when').waitFor();
   await page.goForward();
-  await page.getByRole('region', {name: 'All due dates'}).waitFor();
+  await page.locator('.sg-timescale').first().waitFor();
   await page.goBack();
   await page.locator('#q-when').waitFor();
   await back.click();
@@ -183,7 +187,7 @@ test('Back returns to the first form, and then to the start page', async () => {
 
 test('Back keeps a record that has further steps', async () => {
   const page = await afterReferral();
-  await press(page, 'Referral accepted: Decision on a referral');
+  await press(page, ACCEPTED);
   await press(page, 'Add to the record');
   await page.locator('#back a').click();
   await page.getByRole('link', {name: 'Work out due dates'}).click();

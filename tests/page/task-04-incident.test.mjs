@@ -27,9 +27,13 @@ const buttonOf = (page, name) => page.getByRole('button', {name, exact: true});
 const choose = (page, question, answer) => page.getByRole('group', {name: question}).getByLabel(answer, {exact: true}).check();
 const lineIn = async (page, region, text) => (await page.getByRole('region', {name: region, exact: true}).locator('li')
   .filter({hasText: text}).textContent());
-const item = (page, name) => lineIn(page, 'Checklist', name);
+// A task is in the summary or in the list below it, and never in both.
+const item = (page, name) => page.locator('.sg-steps > li, [aria-labelledby=checklist] li').filter({hasText: name}).textContent();
+const dueOn = date => new RegExp(`(Due|When: by) ${date}(?! \\(suggested)`);
+const suggestedFor = date => new RegExp(`Suggested date: ${date}|When: by ${date} \\(suggested`);
 const agency = (page, name) => lineIn(page, 'Agencies asked for information', name);
-const boldDates = page => page.getByRole('region', {name: 'Checklist'}).locator('li strong:visible').allInnerTexts();
+const firstDates = page => Promise.all([/^Notify the national panel/, /^Tell the other partners/]
+  .map(async name => /\w{3} \d+ \w{3} 20\d\d/.exec(await item(page, name))[0]));
 const warnsOnLeaving = page => page.evaluate(() => !dispatchEvent(new Event('beforeunload', {cancelable: true})));
 
 async function record(page, step, fill = async () => {}) {
@@ -83,13 +87,13 @@ async function dayOne(page, check) {
   await page.getByLabel('When did the council become aware').fill('yesterday');
   await check('incident-first-form');
   await press(page, 'Show what to do');
-  assert.deepEqual(await boldDates(page), NOTIFY_AND_TELL);
+  assert.deepEqual(await firstDates(page), NOTIFY_AND_TELL);
   await check('incident-day-one');
 
-  await record(page, 'Record: Make sure the child is safe, and hold a strategy discussion with the police and health');
+  await record(page, 'Record this step');
   await record(page, `Record: ${NOTIFIED}`);
-  assert.match(await item(page, 'Send the rapid review to the national panel'), /To do Due Tue 19 Jan 2027/);
-  assert.match(await item(page, 'Hold the rapid review panel meeting'), /Suggested date: Thu 14 Jan 2027/);
+  assert.match(await item(page, 'Send the rapid review to the national panel'), dueOn('Tue 19 Jan 2027'));
+  assert.match(await item(page, 'Hold the rapid review panel meeting'), suggestedFor('Thu 14 Jan 2027'));
   await record(page, 'Record: Agencies are asked for information', async () => {
     await page.getByLabel('Which agencies were asked?').fill('Police\nElm Academy\nGP');
     await page.getByLabel('By when must they reply?').fill('30/12/2026');
@@ -124,7 +128,7 @@ task('a serious incident, and again a week later', () => pages, async ({open, ch
   await correctDate(page, AWARE, '22/12/2026');
   assert.match(await item(page, 'National panel notified'), /Done Thu 24 Dec 2026 \(due Thu 31 Dec 2026\)/);
   await correctDate(page, NOTIFIED, '23/12/2026');
-  assert.match(await item(page, 'Send the rapid review to the national panel'), /Due Mon 18 Jan 2027/);
+  assert.match(await item(page, 'Send the rapid review to the national panel'), dueOn('Mon 18 Jan 2027'));
   await check('incident-week-later');
   const names = await page.locator('main button').evaluateAll(all => all.map(one => one.ariaLabel ?? one.textContent));
   assert.deepEqual(names, [...new Set(names)]);
@@ -157,7 +161,7 @@ test('the record continues to a local review and its actions', async () => {
   assert.match(await item(page, 'Signed off by the police'), /Done/);
   await record(page, `Record: ${SENT}`);
   await record(page, 'Record: It is decided to hold a local child safeguarding practice review');
-  assert.match(await item(page, 'Publish the local review'), /Due Thu 24 Jun 2027/);
+  assert.match(await item(page, 'Publish the local review'), dueOn('Thu 24 Jun 2027'));
   await record(page, 'A reviewer is appointed');
   assert.doesNotMatch(await page.innerText('.sg-answer'), /Appoint/);
   await record(page, 'An action is agreed', async () => {
@@ -166,19 +170,21 @@ test('the record continues to a local review and its actions', async () => {
   });
   assert.equal((await calendar(page))['Action A1'], '20270226');
   await record(page, 'An action is completed: Complete action A1: Brief all staff');
-  assert.match(await item(page, 'Moderate action A1'), /To do/);
+  assert.match(await item(page, 'Moderate action A1'), /Record/);
   await checkScreen(page, 'incident-local-review-dark');
   await page.emulateMedia({media: 'print'});
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
-  const paper = await page.innerText('.sg-checklist');
-  assert.match(paper, /Publish the local review\.\s+Later Due Thu 24 Jun 2027/, 'paper has the folded steps');
+  const paper = await page.innerText('.sg-two > :first-child');
+  assert.match(paper, /Signed off by the police\s+Done/, 'paper has the folded steps');
   assert.doesNotMatch(paper, /^Record$/m);
 });
 
 test('a referral goes through a hold for a trial to publication', async () => {
   const page = await pages.open('#incident/leeds');
   const take = async (step, fill = async () => {}) => {
-    await page.getByRole('button', {name: new RegExp(`^(Record: )?${step}$`)}).click();
+    const named = page.getByRole('button', {name: new RegExp(`^(Record: )?${step}$`)});
+    // The first step's button does not repeat the step's name.
+    await (await named.count() > 0 ? named : page.locator('.sg-first-step button').first()).click();
     await answered(page);
     await fill();
     await press(page, 'Add to the record');
@@ -192,7 +198,7 @@ test('a referral goes through a hold for a trial to publication', async () => {
     await page.getByLabel('When?', {exact: true}).fill('23/12/2026');
     await page.getByLabel('Where did it happen?').fill('At the bus station');
   });
-  assert.deepEqual(await boldDates(page), NOTIFY_AND_TELL);
+  assert.deepEqual(await firstDates(page), NOTIFY_AND_TELL);
   assert.match(await wordText(page, 'Save: Serious incident notification'), /At the bus station/);
   await take(NOTIFIED);
   await take('The rapid review panel meets');
@@ -227,12 +233,12 @@ test('danger shows before the form is sent, and the date of awareness can wait',
     await choose(page, 'Is abuse or neglect', 'Yes');
     await choose(page, 'happen in this council', 'Yes');
   });
-  assert.match(await item(page, 'Notify the national panel'), /Suggested date: Tue 5 Jan 2027/);
+  assert.match(await item(page, 'Notify the national panel'), suggestedFor('Tue 5 Jan 2027'));
   await record(page, `Record: ${AWARE}`, async () => {
     assert.equal(await page.getByLabel('When?').inputValue(), '');
     await page.getByLabel('When?').fill('23/12/2026');
   });
-  assert.deepEqual(await boldDates(page), NOTIFY_AND_TELL);
+  assert.deepEqual(await firstDates(page), NOTIFY_AND_TELL);
   await record(page, `Record: ${NOTIFIED}`, () => page.getByLabel('When?').fill('21/12/2026'));
   assert.match(await page.innerText('#q-at-error'), /Mon 21 Dec 2026.*Wed 23 Dec 2026/);
   await buttonOf(page, 'Add to the record').click();

@@ -71,7 +71,7 @@ task('a school disagrees with social care', () => pages, async ({open, check}) =
   assert.match(await page.innerText('#q-at-error'), /Mon 21 Dec 2026 is before its stage began on Tue 22 Dec 2026/);
   await page.getByLabel('When?').fill('yesterday');
   await press(page, 'Add to the record');
-  assert.match(await currentStage(page), /Resolve or escalate: the school/);
+  assert.match(await page.innerText('.sg-steps > li'), /resolves your concern[^]*Who: the school/);
 
   await press(page, 'Escalate');
   assert.equal(await page.getByLabel('What do you disagree with').inputValue(), CHALLENGE);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // Asks the library whether something that was typed means that a child is in danger.
+import {describeUnconfirmed} from './provisional.js';
 import {rulesInUse} from './rules/in-use.js';
 
 /** @typedef {import('./types').Summary} Summary */
@@ -12,12 +13,12 @@ export const cleanText = text => text.replace(/[\0\p{Surrogate}]/gu, ' ').trim()
 
 /**
  * Returns the danger in an answer, or null. An error can report danger too.
- * @param {{summary?: Summary, danger?: {says: string, do: string[]}} | null} answer
+ * @param {{summary?: Summary, danger?: {says: string, do: string[]}} & Parameters<typeof describeUnconfirmed>[0] | null} answer
  * @returns {Summary | null}
  */
 export function dangerIn(answer) {
   if (answer?.summary?.danger)
-    return answer.summary;
+    return answer.summary.provisional ? {...answer.summary, unconfirmed: describeUnconfirmed(answer)} : answer.summary;
   if (!answer?.danger)
     return null;
   const {says, do: steps} = answer.danger;

@@ -5,7 +5,7 @@ import {caveatOf, stepList, urgency} from './answer.js';
 import {dayInWords} from './days.js';
 import {element, paragraph} from './elements.js';
 import {groupForm, voteForm} from './meeting-forms.js';
-import {openItem} from './records/checklist.js';
+import {itemButtons, openItem} from './records/checklist.js';
 import {capitalised} from './records/step-fields.js';
 
 /** @typedef {import('./records/types').RecordView} RecordView */
@@ -78,7 +78,7 @@ function card(id, {words, look, subject}, summary, notices, links) {
  * Returns the action that the record's summary starts with, if there is one.
  * @param {RecordView} view
  */
-const leadingAction = ({evaluation: {summary, checklist}}) =>
+export const leadingAction = ({evaluation: {summary, checklist}}) =>
   checklist.find(item => item.id === summary.steps[0]?.checklist_id && 'action' in item.fields);
 
 /** @param {RecordView} view */
@@ -87,7 +87,7 @@ function actionCard(view) {
   const item = leadingAction(view);
   return item ? card('action', urgency(summary, result.due),
     {...summary, steps: summary.steps.slice(0, 1), rows: [], rule: null, caveat: null, safety_notices: []}, [],
-    [link('Record this step', '', () => openItem(view, item))]) : null;
+    itemButtons(view, item, one => openItem(view, one))) : null;
 }
 
 /**

@@ -24,6 +24,8 @@ export interface Engine {
 export interface Summary extends Omit<FirstScreen, 'questions'> {
   /** What a screen has in place of how soon. */
   strip?: string;
+  /** What makes a danger provisional, because its card is shown without the rest of the result. */
+  unconfirmed?: string;
 }
 
 /** What somebody answered, by the id of the question. A list holds the boxes that were ticked. */

@@ -6,27 +6,28 @@ import {button, element, paragraph} from '../elements.js';
 import {isOpen} from '../records/checklist.js';
 import {saveDocument} from '../records/parts.js';
 import {capitalised} from '../records/step-fields.js';
+import {idsInSummary} from '../records/tasks.js';
 
 /** @typedef {import('../records/types').RecordView} RecordView */
 /** @typedef {import('../records/types').ChecklistItem} ChecklistItem */
 
 const WRITTEN = ['began', 'by', 'challenge', 'wanted', 'responded', 'response', 'outcome'];
 
-/** @param {ChecklistItem} item */
-function task({name, who, due, suggested, state}) {
-  return element('span', {class: 'sg-stages__task'}, `${name}${who ? `: ${who}` : ''}`,
-    due ? element('span', {}, suggested ? '. Suggested date: ' : '. Due ', element('strong', {}, dayInWords(due, 'short'))) : null,
+/** @param {ChecklistItem} item @param {boolean} isInSummary if so, the stage shows only its date */
+function task({name, who, due, suggested, state}, isInSummary) {
+  return element('span', {class: 'sg-stages__task'}, isInSummary ? null : `${name}${who ? `: ${who}` : ''}${due ? '. ' : ''}`,
+    due ? element('span', {}, suggested ? 'Suggested date: ' : 'Due ', element('strong', {}, dayInWords(due, 'short'))) : null,
     state === 'overdue' ? element('span', {}, ' ', element('strong', {class: 'sg-tag sg-tag--overdue'}, 'Overdue')) : null);
 }
 
-/** @param {string} name @param {ChecklistItem[]} items */
-function stage(name, items) {
+/** @param {string} name @param {ChecklistItem[]} items @param {ReturnType<typeof idsInSummary>} shown the summary's tasks */
+function stage(name, items, shown) {
   const open = items.filter(isOpen);
   const ended = items.at(-1)?.done;
   return element('li', {'aria-current': open.length > 0 ? 'step' : null},
     open.length > 0 ? element('span', {}, element('strong', {}, name), ' ',
       element('strong', {class: 'sg-tag sg-tag--confirmed'}, 'Current stage')) : name,
-    ...open.map(task),
+    ...open.map(item => task(item, shown.has(item.id))),
     open.length === 0 && ended ? element('span', {class: 'sg-small'}, `Ended on ${dayInWords(ended, 'short')}`) : null);
 }
 
@@ -34,14 +35,15 @@ function stage(name, items) {
  * Every stage, with the current one marked, or null if the process has none.
  * @param {RecordView} view
  */
-export function stagesOf({evaluation: {checklist, result}}) {
+export function stagesOf(view) {
+  const {checklist, result} = view.evaluation;
   const items = checklist.filter(item => item.section && /^(challenge|response|outcome|stage)\//.test(item.id));
   const names = [...new Set(items.map(item => String(item.section)))];
   const process = result.dispute?.result.ladder;
   return names.length === 0 ? null : element('section', {'aria-labelledby': 'stages'},
     element('h2', {class: 'govuk-heading-m', id: 'stages'}, 'Stages'),
     process ? paragraph(`Process: ${process}`) : null,
-    element('ol', {class: 'sg-stages govuk-body'}, ...names.map(name => stage(name, items.filter(item => item.section === name)))));
+    element('ol', {class: 'sg-stages govuk-body'}, ...names.map(name => stage(name, items.filter(item => item.section === name), idsInSummary(view)))));
 }
 
 /**

@@ -6,7 +6,6 @@ import {details, element, paragraph} from '../elements.js';
 import {capitalised} from '../records/step-fields.js';
 
 /** @typedef {import('../records/types').Clock} Clock */
-/** @typedef {(clock: Clock) => Node | null} Action */
 
 /** @type {Record<string, [words: string, look: string]>} */
 const TAGS = {'overdue': ['Overdue', 'overdue'], 'met': ['Done on time', 'confirmed'], 'met-late': ['Done late', 'overdue']};
@@ -17,7 +16,7 @@ const small = text => element('span', {class: 'sg-small'}, text);
 /** @param {Clock} clock */
 function counted({no_limit: hasNoLimit, limit, started, opens, due}) {
   if (hasNoLimit)
-    return 'There is no fixed timescale';
+    return 'there is no fixed timescale';
   return started && due && !opens && due >= started ? `${limit} after ${dayInWords(started)}` : limit;
 }
 
@@ -39,15 +38,17 @@ function tag({state, kind}) {
   return words ? element('strong', {class: `sg-tag sg-tag--${look}`}, words) : null;
 }
 
-/** @param {Clock} clock @param {Action} action */
-function openStep(clock, action) {
-  return element('li', {},
-    element('p', {class: 'sg-due__date'}, element('strong', {}, clock.due ? dayInWords(clock.due) : 'Now'), ' ', tag(clock)),
-    element('span', {}, clock.name),
-    small(`${counted(clock)}${clock.overdue && clock.left ? `. ${capitalised(clock.left)}` : ''}`),
-    clock.holder_name ? small(`Who: ${clock.holder_name}`) : null,
-    action(clock), workings(clock));
-}
+/**
+ * Returns a timescale's due date, and how it was counted.
+ * @param {Clock} clock
+ */
+export const timescale = clock => element('div', {class: 'sg-timescale'},
+  element('p', {class: 'sg-due__date'}, element('strong', {}, clock.due ? dayInWords(clock.due) : 'Now'), ' ', tag(clock)),
+  small(`${clock.name}: ${counted(clock)}${clock.overdue && clock.left ? `. ${capitalised(clock.left)}` : ''}`),
+  workings(clock));
+
+/** @param {Clock} clock */
+const openStep = clock => element('li', {}, timescale(clock), clock.holder_name ? small(`Who: ${clock.holder_name}`) : null);
 
 /** @param {Clock} clock */
 function doneStep(clock) {
@@ -63,10 +64,10 @@ const section = (id, title, items) => element('section', {'aria-labelledby': id}
 /**
  * The steps that are due, in date order. One without a fixed timescale comes first.
  * @param {Clock[]} clocks
- * @param {Action} [action] returns the button for a step
+ * @param {string} [title]
  */
-export const dueDates = (clocks, action = () => null) => section('all-due-dates', 'All due dates',
-  [...clocks].sort((a, b) => (a.due ?? '').localeCompare(b.due ?? '')).map(clock => openStep(clock, action)));
+export const dueDates = (clocks, title = 'All due dates') => section('all-due-dates', title,
+  [...clocks].sort((a, b) => (a.due ?? '').localeCompare(b.due ?? '')).map(openStep));
 
 /**
  * The steps that were done, or null.

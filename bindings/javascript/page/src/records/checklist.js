@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
 // A record's checklist. The open steps come first, and the others are folded away.
+import {contactText} from '../answer.js';
 import {dayInWords} from '../days.js';
 import {details, element, paragraph} from '../elements.js';
 import {STEP_DONE} from './progress.js';
@@ -9,6 +10,7 @@ import {capitalised} from './step-fields.js';
 /** @typedef {import('./types').ChecklistItem} ChecklistItem */
 /** @typedef {import('./types').RecordView} RecordView */
 /** @typedef {(item: ChecklistItem) => void} OpenItem */
+/** @typedef {{open: OpenItem} & Pick<import('./types').ChecklistOptions, 'timescaleOf'>} RowOptions */
 
 /** @type {Record<ChecklistItem['state'], string>} */
 const STATES = {'overdue': 'Overdue', 'due': 'To do', 'advice': 'Advice', 'later': 'Later', 'done': 'Done',
@@ -73,43 +75,61 @@ export const itemButton = (label, subject, press) => element('button', {type: 'b
 export const outcomesOf = (view, item) => (view.evaluation.outcomes?.[item.id] ?? [])
   .map(({act, name, fields}) => ({...item, act, fields, outcome: name, done_label: act === item.act && item.subject ? item.done_label : name}));
 
-/** @param {RecordView} view @param {ChecklistItem} item @param {OpenItem} open */
-function row(view, item, open) {
+/**
+ * Returns the button that records an item, or one for each way in which it can turn out.
+ * @param {RecordView} view
+ * @param {ChecklistItem} item
+ * @param {OpenItem} open
+ */
+export function itemButtons(view, item, open) {
   const choices = outcomesOf(view, item).map(one => itemButton(String(one.outcome), item.name, () => open(one)));
-  return element('li', {},
-    element('div', {}, element('span', {class: 'sg-typed'}, item.state === 'done' ? item.done_label : item.to_do_label),
-      element('span', {class: 'sg-checklist__state'}, stateTag(item), ' ', dateOf(item)),
-      item.ended_because ? element('span', {class: 'sg-small sg-typed'}, item.ended_because) : null,
-      item.who && canRecord(item) ? element('span', {class: 'sg-small'}, `Who: ${item.who}`) : null,
-      choices.length > 0 ? element('span', {class: 'sg-checklist__links'}, ...choices) : null),
-    canRecord(item) && choices.length === 0 ? itemButton('Record', item.name, () => open(item)) : null);
+  return choices.length === 0 && canRecord(item) ? [itemButton('Record', item.name, () => open(item))] : choices;
 }
 
-/** @param {RecordView} view @param {ChecklistItem[]} items @param {OpenItem} open */
-function bySection(view, items, open) {
+/** @param {ChecklistItem} item */
+export const stateLine = item => element('span', {class: 'sg-checklist__state'}, stateTag(item), ' ', dateOf(item));
+
+/** @param {RecordView} view @param {ChecklistItem} item @param {RowOptions} options */
+function row(view, item, {open, timescaleOf}) {
+  const buttons = itemButtons(view, item, open);
+  const hasChoices = outcomesOf(view, item).length > 0;
+  const contact = view.evaluation.summary.steps.find(step => step.checklist_id === item.id)?.contact;
+  return element('li', {},
+    element('div', {}, element('span', {class: 'sg-typed'}, item.state === 'done' ? item.done_label : item.to_do_label),
+      item.who && canRecord(item) ? element('span', {class: 'sg-small'}, `Who: ${item.who}`) : null,
+      contact ? element('span', {class: 'sg-small'}, 'Contact: ', ...contactText(contact)) : null,
+      timescaleOf?.(item) ?? stateLine(item),
+      item.ended_because ? element('span', {class: 'sg-small sg-typed'}, item.ended_because) : null,
+      hasChoices ? element('span', {class: 'sg-checklist__links'}, ...buttons) : null),
+    ...hasChoices ? [] : buttons);
+}
+
+/** @param {RecordView} view @param {ChecklistItem[]} items @param {RowOptions} options */
+function bySection(view, items, options) {
   return [...new Set(items.map(item => item.section))].flatMap(section => [
     ...section ? [element('h3', {class: 'govuk-heading-s'}, capitalised(section))] : [],
-    element('ul', {class: 'sg-entries govuk-body'}, ...items.filter(item => item.section === section).map(item => row(view, item, open)))]);
+    element('ul', {class: 'sg-entries govuk-body'}, ...items.filter(item => item.section === section).map(item => row(view, item, options)))]);
 }
 
 /**
  * Returns the checklist, or null if it is empty.
  * @param {RecordView} view
- * @param {{items?: ChecklistItem[], open?: OpenItem, title?: string}} options for a screen that shows some items or forms in its own way
+ * @param {import('./types').ChecklistOptions} options
  */
-export function checklistOf(view, {items = view.evaluation.checklist, open = item => openItem(view, item), title = 'Checklist'} = {}) {
+export function checklistOf(view, {items = view.evaluation.checklist, open = item => openItem(view, item), title = 'Checklist',
+  isCurrent = isOpen, timescaleOf} = {}) {
   if (items.length === 0)
     return null;
   const places = new Map(view.evaluation.summary.steps.map((step, place) => [step.checklist_id, place]));
   const placeOf = (/** @type {ChecklistItem} */ {id}) => places.get(id) ?? places.size;
-  const now = items.filter(isOpen).sort((a, b) => URGENT.indexOf(b.urgency) - URGENT.indexOf(a.urgency)
+  const now = items.filter(isCurrent).sort((a, b) => URGENT.indexOf(b.urgency) - URGENT.indexOf(a.urgency)
     || placeOf(a) - placeOf(b));
   return element('section', {class: 'sg-checklist', 'aria-labelledby': 'checklist'},
     element('h2', {class: 'govuk-heading-m', id: 'checklist'}, title),
-    ...now.length > 0 ? bySection(view, now, open) : [paragraph('No step on this list is due now.')],
+    ...now.length > 0 ? bySection(view, now, {open, timescaleOf}) : [paragraph('No step on this list is due now.')],
     ...FOLDED.map(([name, states]) => {
-      const folded = items.filter(item => states.includes(item.state));
-      return folded.length > 0 ? details(`${name} (${folded.length})`, ...bySection(view, folded, open)) : null;
+      const folded = items.filter(item => states.includes(item.state) && !isCurrent(item));
+      return folded.length > 0 ? details(`${name} (${folded.length})`, ...bySection(view, folded, {open})) : null;
     }));
 }
 

@@ -2,7 +2,7 @@
 /* eslint-env browser */
 // The screen for a stored record of any kind. It has three pages: a new record, a form, and the record with its answer.
 // A file in ../screens says what is particular to one kind. `RecordScreen` in types.d.ts describes that.
-import {answerCard, restsOn} from '../answer.js';
+import {restsOn} from '../answer.js';
 import {markOutOfDate} from '../busy.js';
 import {clicksIn} from '../clicks.js';
 import {cleanText, dangerIn, mostCertain} from '../danger.js';
@@ -22,7 +22,6 @@ import {forgetReference} from './reference.js';
 import {usualSections} from './sections.js';
 import {capitalised} from './step-fields.js';
 import {initialAnswers, stepForm} from './step-form.js';
-import {firstStepButton} from './steps.js';
 
 /** @typedef {import('../types').Answers} Answers */
 /** @typedef {import('../types').Tools} Tools */
@@ -280,21 +279,19 @@ function show(screen, tools, answers, earlier) {
   }
 
   /** @param {RecordView} view @param {import('./types').Sections} sections */
-  function showRecord(view, {above = null, answer, beside = [], below = [], isHistoryFolded}) {
+  function showRecord(view, {above = null, answer, tasks, beside = [], below = [], isHistoryFolded}) {
     const {record, evaluation} = view;
     const {summary} = evaluation;
     const changed = earlier !== null && earlier !== summary.headline
       ? paragraph(`The answer has changed since you saved this file. The previous answer was: ${earlier}`, 'sg-note') : null;
-    const card = element('div', {}, summary.danger ? null : answer ?? answerCard(summary, evaluation));
-    if (screen.open || !screen.sections)
-      card.querySelector('.sg-steps > li')?.append(firstStepButton(view) ?? '');
+    const card = element('div', {}, summary.danger ? null : answer);
+    // A long list of tasks must not push "Save record" out of sight on a desktop.
+    const columns = tasks === undefined ? [[card, actions(view)], beside] : [[card, tasks], [actions(view), ...beside]];
     turnTo(screen.recordTitle ?? screen.title, false,
       paragraph(`${screen.name} ${record.id}, ${record.areaName}`, 'sg-of'), statusLine(evaluation),
       // Removing the last confirmation would move the control that is being used.
       confirmation ? paragraph(confirmation, 'sg-done') : editedId ? page.querySelector('.sg-done') : null, changed, missingRulesNote(record), above,
-      element('div', {class: beside.some(Boolean) ? 'sg-two' : 'sg-narrow'},
-        element('div', {}, card, actions(view)),
-        element('div', {}, ...beside)),
+      element('div', {class: columns[1].some(Boolean) ? 'sg-two' : 'sg-narrow'}, ...columns.map(column => element('div', {}, ...column))),
       ...below, element('div', {class: 'sg-narrow'}, isHistoryFolded ? details('See or change every entry', historyOf(view)) : historyOf(view),
         restsOn(evaluation), paragraph(basedOn(evaluation, tools), 'sg-onlyprint')));
     tools.say([confirmation, summary.danger ? '' : summary.headline].filter(Boolean).join('. '));

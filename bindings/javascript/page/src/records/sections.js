@@ -4,10 +4,10 @@
 import {dayInWords} from '../days.js';
 import {element} from '../elements.js';
 import {longTable} from '../long-table.js';
-import {checklistOf} from './checklist.js';
 import {documentsOf} from './parts.js';
 import {pounds} from './step-fields.js';
-import {nextSteps, openEvent} from './steps.js';
+import {nextSteps} from './steps.js';
+import {summaryAndTasks} from './tasks.js';
 
 /** @typedef {import('./types').Table} Table */
 
@@ -39,9 +39,10 @@ export function resultTable({id, title, columns, rows}) {
 
 /**
  * @param {import('./types').RecordView} view
- * @returns {Required<Pick<import('./types').Sections, 'beside' | 'below'>>}
+ * @returns {import('./types').Sections}
  */
 export const usualSections = view => ({
-  beside: [checklistOf(view, {open: item => openEvent(view, String(item.act), item)}), nextSteps(view), documentsOf(view)],
+  ...summaryAndTasks(view),
+  beside: [nextSteps(view), documentsOf(view)],
   below: view.evaluation.tables.map(resultTable),
 });

@@ -43,14 +43,22 @@ export function openEvent(view, act, item) {
 }
 
 /**
+ * Returns the types of event that the open tasks have buttons for. An outcome for one subject is left out, because its own form can
+ * take several, as a reminder to many agencies does.
+ * @param {RecordView} view
+ */
+export const actsOfTasks = view => view.evaluation.checklist.filter(isOpen)
+  .flatMap(item => [item, ...item.subject ? [] : outcomesOf(view, item)]).map(({act}) => act);
+
+/**
  * The library's next steps that the checklist does not already offer, and then the other events.
  * @param {RecordView} view
  * @param {string[]} [frequent] these come first, if the library offers them
  */
 export function nextSteps(view, frequent = []) {
-  const {checklist, result} = view.evaluation;
+  const {result} = view.evaluation;
   // New facts can arrive at any time, so their button stays even if the checklist has a question.
-  const listed = checklist.filter(isOpen).map(item => item.act).filter(act => act !== 'facts');
+  const listed = actsOfTasks(view).filter(act => act !== 'facts');
   const likely = [...new Set(result.next_steps.map(step => step.act))]
     .filter(act => act !== STEP_DONE && act in view.schemas && !listed.includes(act))
     .sort((a, b) => Number(frequent.includes(b)) - Number(frequent.includes(a)))

@@ -8,8 +8,9 @@ import {upgrade} from '../disagreement/upgrade.js';
 import {button, element, paragraph} from '../elements.js';
 import {copyDetails} from '../rules/copy.js';
 import {rulesInUse} from '../rules/in-use.js';
-import {checklistOf} from '../records/checklist.js';
+import {isOpen, outcomesOf} from '../records/checklist.js';
 import {otherSteps} from '../records/steps.js';
+import {summaryAndTasks} from '../records/tasks.js';
 
 /** @typedef {import('../records/types').RecordView} RecordView */
 /** @typedef {import('../records/types').NextStep} NextStep */
@@ -38,20 +39,37 @@ function labelOf({act, schema: {properties: {to}}}) {
 }
 
 /** @param {RecordView} view */
-function stepsOf(view) {
-  const steps = Object.keys(BUTTONS).flatMap(act => view.evaluation.result.next_steps.filter(step => step.act === act));
+const offeredSteps = view => Object.keys(BUTTONS).flatMap(act => view.evaluation.result.next_steps.filter(step => step.act === act));
+
+/** @param {RecordView} view @param {NextStep[]} steps */
+const buttonsFor = (view, steps) => steps.map(step => button(labelOf(step), () => openStep(view, step, labelOf(step))));
+
+/**
+ * Returns the steps that can complete the summary's first task, which has their buttons.
+ * @param {RecordView} view
+ */
+function firstSteps(view) {
+  const {summary, checklist} = view.evaluation;
+  const item = summary.danger ? undefined : checklist.find(({id}) => id === summary.steps[0]?.checklist_id);
+  const acts = item && isOpen(item) ? [item, ...outcomesOf(view, item)].map(({act}) => act) : [];
+  return offeredSteps(view).filter(step => acts.includes(step.act));
+}
+
+/** @param {RecordView} view @param {NextStep[]} first */
+function stepsOf(view, first) {
+  const steps = offeredSteps(view);
   const hasRaised = view.events.some(event => event.type === 'raised');
-  return element('div', {class: 'sg-screen'}, element('h2', {class: 'govuk-heading-m'}, 'Record the next step'),
-    element('div', {class: 'sg-buttons'}, ...steps.map(step => button(labelOf(step), () => openStep(view, step, labelOf(step))))),
+  return element('div', {class: 'sg-screen'}, element('h2', {class: 'govuk-heading-m'}, 'Add to the record'),
+    element('div', {class: 'sg-buttons'}, ...buttonsFor(view, steps.filter(step => !first.includes(step)))),
     otherSteps(view, [...steps.map(step => step.act), ...hasRaised ? ['raised'] : []]));
 }
 
 /**
  * If there is no date, the strip at the top says who acts, or to ask for the area's own policy.
  * @param {RecordView} view
+ * @param {import('../types').Summary} summary
  */
-function answerOf({evaluation}) {
-  const {summary} = evaluation;
+function answerOf({evaluation}, summary) {
   const {stage, by_reference: policy} = evaluation.result.dispute?.result ?? {};
   const isUndated = !summary.steps.some(step => step.due) && (stage || policy);
   return answerCard({...summary, strip: isUndated ? summary.short : undefined}, evaluation);
@@ -75,10 +93,16 @@ export const disagreement = {
       openStep(view, step, labelOf(step));
     return Boolean(step);
   },
-  sections: view => ({
-    answer: answerOf(view),
-    beside: [paragraph(CHILD_FIRST, 'sg-note'), stagesOf(view),
-      copyDetails.policy && rulesInUse()?.area === view.record.area ? paragraph(`Local escalation policy: ${copyDetails.policy}`) : null,
-      checklistOf(view, {items: view.evaluation.checklist.filter(item => 'action' in item.fields)}), stepsOf(view), challengeOf(view)],
-  }),
+  sections(view) {
+    const first = firstSteps(view);
+    const {answer, tasks} = summaryAndTasks(view, {makeCard: summary => answerOf(view, summary), title: 'Agreed actions',
+      firstButtons: first.length > 0 ? element('div', {class: 'sg-screen sg-first-step sg-buttons'}, ...buttonsFor(view, first)) : undefined,
+      items: view.evaluation.checklist.filter(item => 'action' in item.fields)});
+    return {
+      answer,
+      beside: [paragraph(CHILD_FIRST, 'sg-note'), stagesOf(view),
+        copyDetails.policy && rulesInUse()?.area === view.record.area ? paragraph(`Local escalation policy: ${copyDetails.policy}`) : null,
+        tasks, stepsOf(view, first), challengeOf(view)],
+    };
+  },
 };

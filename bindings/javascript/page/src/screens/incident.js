@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
-import {answerCard} from '../answer.js';
 import {dayInWords} from '../days.js';
 import {element} from '../elements.js';
 import {agenciesOf, isReturn, openRequest, REQUEST} from '../incident/agencies.js';
 import {AWARE, factsSchema, firstForm, openFacts, questionsOf} from '../incident/facts.js';
 import {upgrade} from '../incident/upgrade.js';
-import {checklistOf, isOpen, openItem} from '../records/checklist.js';
+import {isOpen, openItem} from '../records/checklist.js';
 import {documentsOf} from '../records/parts.js';
-import {nextSteps, openEvent} from '../records/steps.js';
+import {nextSteps} from '../records/steps.js';
+import {summaryAndTasks} from '../records/tasks.js';
 
 /** @typedef {import('../records/types').RecordView} RecordView */
 
@@ -70,18 +70,13 @@ export const incident = {
   },
   sections(view) {
     const {evaluation} = view;
-    const lists = [
-      checklistOf(view, {items: evaluation.checklist.filter(item => !isReturn(item)), open: item => openEvent(view, String(item.act), item)}),
-      agenciesOf(view),
-    ];
+    const {answer, tasks} = summaryAndTasks(view, {items: evaluation.checklist.filter(item => !isReturn(item))});
+    const lists = [tasks, agenciesOf(view)];
     const isWaiting = evaluation.checklist.some(item => isReturn(item) && isOpen(item));
     return {
-      answer: element('div', {}, answerCard(evaluation.summary, evaluation), questionsOf(view)),
-      beside: [
-        ...isWaiting ? lists.reverse() : lists,
-        documentsOf({...view, documents: view.documents.filter(info => !info.to)}),
-        nextSteps(view, FREQUENT),
-      ],
+      answer: element('div', {}, answer, questionsOf(view)),
+      tasks: element('div', {}, ...isWaiting ? lists.reverse() : lists),
+      beside: [documentsOf({...view, documents: view.documents.filter(info => !info.to)}), nextSteps(view, FREQUENT)],
     };
   },
 };

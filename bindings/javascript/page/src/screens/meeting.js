@@ -3,7 +3,7 @@
 import {caveatOf} from '../answer.js';
 import {button, details, element} from '../elements.js';
 import {nextAgendaOf} from '../meeting-agenda.js';
-import {meetingCards, quorumStatus} from '../meeting-answer.js';
+import {leadingAction, meetingCards, quorumStatus} from '../meeting-answer.js';
 import {attendanceOf} from '../meeting-attendance.js';
 import {groupForm, meetingDate, timedForm, voteForm} from '../meeting-forms.js';
 import {checklistOf} from '../records/checklist.js';
@@ -71,7 +71,7 @@ export const meeting = {
   correction: (view, event) => event.type === 'opened' ? groupForm(view) : event.type === 'vote' ? voteForm(view, event) : null,
   sections: view => ({
     answer: answer(view),
-    beside: [checklistOf(view, {items: view.evaluation.checklist.filter(item => !SHOWN.includes(String(item.act)))}),
+    beside: [checklistOf(view, {items: view.evaluation.checklist.filter(item => !SHOWN.includes(String(item.act)) && item !== leadingAction(view))}),
       view.evaluation.result.meeting ? element('div', {}, attendanceOf(view), hasAttendance(view) ? statusLine(view) : null) : null,
       otherSteps(view), nextAgendaOf(view)],
     isHistoryFolded: true,
