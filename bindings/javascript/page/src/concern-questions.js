@@ -110,7 +110,7 @@ const noteQuestion = (hasEarlierNotes, error) => ({id: 'known', kind: 'lines', e
 
 /** @param {Concern} concern @returns {Question} */
 const dateQuestion = ({date, errors}) => ({id: 'noted', kind: 'text', ask: 'When did you see or hear this? (optional)',
-  hint: 'For example, yesterday or 21/12/2026. Leave this empty for today.', note: date, error: errors.noted});
+  hint: 'For example, yesterday or 21/12/2026. Your answers take this date too, except about danger. Leave this empty for today.', note: date, error: errors.noted});
 
 /** @param {Concern} concern @returns {Question} */
 const referralQuestion = ({referred, errors}) => ({id: 'referred', kind: 'text', ask: 'When did the referral arrive?',

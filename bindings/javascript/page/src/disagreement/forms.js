@@ -15,7 +15,8 @@ export const CHILD_FIRST = 'A disagreement never holds up help for the child.';
 const RISK_NOT_KNOWN = 'risk-not-known';
 
 /** @type {Property} */
-const RISK = {type: 'string', title: 'Is a child at risk?', oneOf: [
+const RISK = {type: 'string', title: 'Is a child at risk now?',
+  description: 'Answer for today, even if the disagreement was raised earlier.', oneOf: [
   {enum: ['immediate-risk'], title: 'Yes, and it is an emergency'},
   {enum: ['at-risk'], title: 'Yes, but it is not an emergency'},
   {enum: ['not-at-risk'], title: 'No'},

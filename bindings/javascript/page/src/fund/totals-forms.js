@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
 // The two forms that take a whole year's figures. People enter totals, and the record gets an entry for each total that changed.
+import {dayInWords} from '../days.js';
 import {paragraph} from '../elements.js';
 import {Rejected} from '../records/area-record.js';
 import {capitalised, pounds} from '../records/step-fields.js';
@@ -30,6 +31,7 @@ const SPENDING = {key: 'heading', noun: 'heading', table: 'spending',
   columns: [{type: 'budgeted', label: 'Budget', recorded: 'budgeted', replaces: true}, {type: 'spent', label: 'Spent so far', recorded: 'pence'}]};
 const OWN_ROWS = 3;
 const BROUGHT_FORWARD = 'brought-forward-pence';
+const SPENDING_EVENTS = ['budgeted', 'spent', 'paid'];
 
 /** @param {string} message @param {string} [path] the field */
 export const problem = (message, path) => new Rejected({error: {code: 'form', message, at: {path}}});
@@ -42,6 +44,33 @@ const fieldOf = (row, column) => `${row.name}-${column.type}-pence`;
  * @param {{year: string}} year
  */
 export const sourceOf = ({year}) => `totals-${year}`;
+
+/** @param {Year} year */
+const startOf = ({year}) => `${year.slice(0, 4)}-04-01`;
+
+/** @param {RecordView} view */
+const dateField = view => ({at: {...view.schemas.received.properties.at, title: 'What date are these totals up to?',
+  description: 'For example, the end of last quarter. Leave this empty for today, or for the end of an earlier year.'}});
+
+/**
+ * A later total has what is already recorded taken away, so an earlier date would count some of that twice.
+ * @param {RecordView} view
+ */
+const laterTotalsNote = view => paragraph(`Enter each total up to ${dayInWords(shownYear(view).until)}. Any increase is recorded with that date. `
+  + 'To record a payment with its own date, go back and use “Add one entry”.');
+
+/**
+ * Returns the year as far as the date that the form gives for its totals.
+ * @param {Year} year
+ * @param {Fields} fields
+ * @returns {Year}
+ */
+function yearUntil(year, {at}) {
+  const until = String(at ?? year.until).slice(0, 10);
+  if (until < startOf(year) || until > year.until)
+    throw problem(`Enter a date in ${year.year}`, 'at');
+  return {...year, until};
+}
 
 /** @param {RecordView} view @param {Grid} grid @returns {Row[]} */
 function rowsOf(view, {key, noun, columns}) {
@@ -170,7 +199,23 @@ async function enterTotals(view, record, grid, year, fields) {
 }
 
 /**
- * The form for the money brought forward and each partner's contribution. For a new record, it also asks for the year.
+ * Dates the balance at the start of its year, unless that date is in a period that is locked.
+ * @param {RecordView} view
+ * @param {AreaRecord} record
+ * @param {Year} year
+ * @param {number} pence
+ */
+function bringForward(view, record, year, pence) {
+  const addOn = (/** @type {string} */ at) => add(view, record, year, 'carried-forward', {at, year: year.previous, pence});
+  return addOn(startOf(year)).catch(error => {
+    if (error instanceof Rejected && error.code === 'period-locked')
+      return addOn(year.until);
+    throw error;
+  });
+}
+
+/**
+ * The form for the money brought forward and each partner's contribution. For a new record, it also asks for the year and the date.
  * @param {RecordView} view
  * @returns {Form}
  */
@@ -183,29 +228,29 @@ export function contributionsForm(view) {
   return {
     ...layout,
     title,
-    intro: [paragraph('Enter totals for the year, in pounds. Leave out anything that you do not know.')],
+    intro: [paragraph('Enter totals for the year, in pounds. Leave out anything that you do not know.'), ...isFirst ? [] : [laterTotalsNote(view)]],
     schema: {title, required: isFirst ? ['year'] : [], properties: {
-      ...isFirst ? {year: {...view.schemas.pledged.properties.year, oneOf: years.map(({year}) => ({enum: [year], title: year}))}} : {},
+      ...isFirst ? {year: {...view.schemas.pledged.properties.year, oneOf: years.map(({year}) => ({enum: [year], title: year}))}, ...dateField(view)} : {},
       [BROUGHT_FORWARD]: {...view.schemas['carried-forward'].properties.pence, title: 'Money brought forward',
         description: uncarried ?? 'What was left at the end of the year before.'},
       ...properties}},
     values: {...values, year: shownYear(view).year, ...brought === null ? {} : {[BROUGHT_FORWARD]: brought}},
-    main: ['year', BROUGHT_FORWARD, ...main],
+    main: ['year', 'at', BROUGHT_FORWARD, ...main],
     button: isFirst ? 'Continue' : 'Update the contributions',
     async apply(before, fields) {
-      const year = years.find(one => one.year === fields.year) ?? shownYear(view);
+      const year = yearUntil(years.find(one => one.year === fields.year) ?? shownYear(view), fields);
       const earlier = view.events.filter(event => event.type === 'carried-forward' && event.source === sourceOf(year)).at(-1);
       const entered = view.events.filter(event => event.type === 'carried-forward' && event.year === year.previous)
         .reduce((sum, event) => sum + Number(event.pence), 0);
       // After earlier income or spending, the whole balance is recorded as a check. Otherwise the amounts add up.
       const isCheck = view.events.some(event => ['received', 'spent', 'paid'].includes(event.type) &&
-        String(event.at) < `${year.year.slice(0, 4)}-04-01`);
+        String(event.at) < startOf(year));
       const pence = Number(fields[BROUGHT_FORWARD] ?? 0) - (isCheck ? entered : brought ?? 0);
       const corrected = pence + Number(earlier?.pence ?? 0);
       const isUnchanged = Number(fields[BROUGHT_FORWARD]) === brought && !(uncarried && earlier);
       const reason = 'A different total was entered';
       const carried = !(BROUGHT_FORWARD in fields) || isUnchanged ? before
-        : !earlier ? await add(view, before, year, 'carried-forward', {year: year.previous, pence})
+        : !earlier ? await bringForward(view, before, year, pence)
           : await before.correct(earlier.id, reason, {...view.author, pence: corrected});
       const record = await enterTotals(view, carried, CONTRIBUTIONS, year, fields);
       if (record.revision === 0)
@@ -216,19 +261,25 @@ export function contributionsForm(view) {
 }
 
 /**
- * The form for the budget and the spending under every heading.
+ * The form for the budget and the spending under every heading. Until any is recorded, it also asks for the date.
  * @param {RecordView} view
  * @returns {Form}
  */
 export function spendingForm(view) {
-  const {properties, ...layout} = layOut(view, SPENDING);
-  const title = `Budget and spending for ${shownYear(view).year}`;
+  const {properties, values, main, ...layout} = layOut(view, SPENDING);
+  const year = shownYear(view);
+  const title = `Budget and spending for ${year.year}`;
+  const isFirst = !view.events.some(event => SPENDING_EVENTS.includes(event.type));
+  const contributed = view.events.filter(event => event.source === sourceOf(year) && event.type !== 'carried-forward').at(-1)?.at;
   return {
     ...layout,
     title,
-    intro: [paragraph('Enter totals for the year, in pounds. Leave out any heading that you do not use. You can add your own at the end.')],
-    schema: {title, required: [], properties},
+    intro: [paragraph('Enter totals for the year, in pounds. Leave out any heading that you do not use. You can add your own at the end.'),
+      ...isFirst ? [] : [laterTotalsNote(view)]],
+    schema: {title, required: [], properties: {...isFirst ? dateField(view) : {}, ...properties}},
+    values: {...values, ...contributed && contributed < year.until ? {at: contributed} : {}},
+    main: ['at', ...main],
     button: 'See what is left',
-    apply: (record, fields) => enterTotals(view, record, SPENDING, shownYear(view), fields),
+    apply: async (record, fields) => enterTotals(view, record, SPENDING, yearUntil(year, fields), fields),
   };
 }

@@ -43,7 +43,10 @@ export function firstForm(view) {
     askedIf: {stage: ['started', 'yes'], began: ['started', 'yes']},
     button: 'Show what to do',
     async apply(record, {at, started, stage, began, ...facts}) {
-      const asNew = await addReport(view, record, facts, at);
+      const isEarlier = Boolean(at) && !view.tools.now().startsWith(String(at).slice(0, 10));
+      const {[DANGER]: danger, ...earlier} = facts;
+      const asNew = isEarlier ? await addDanger(view, await addReport(view, record, earlier, at, at), danger)
+        : await addReport(view, record, facts, at);
       if (started !== 'yes' || !stage || !began)
         return asNew;
       const day = String(began).slice(0, 10);
@@ -52,11 +55,9 @@ export function firstForm(view) {
         // A wrong date must not hide danger in the other answers.
         throw Object.assign(new Rejected({error: {code: 'wrong-value', message, at: {path: 'began'}}}), {summary: (await asNew.evaluate()).summary});
       }
-      // The incident came before its review. Only the question about danger is about today.
-      const {[DANGER]: danger, ...earlier} = facts;
-      const reported = await addReport(view, record, {...earlier, at: at ?? began}, at);
-      const imported = await reported.add('imported', {at: began, stage, ...view.author});
-      return danger ? imported.add('facts', {[DANGER]: danger, ...view.author}) : imported;
+      // The incident came before its review.
+      const reported = await addReport(view, record, earlier, at, at ?? began);
+      return addDanger(view, await reported.add('imported', {at: began, stage, ...view.author}), danger);
     },
   };
 }
@@ -66,11 +67,21 @@ export function firstForm(view) {
  * @param {RecordView['record']} record
  * @param {import('../records/types').Fields} facts
  * @param {import('../records/types').Value | undefined} at when the council became aware
+ * @param {import('../records/types').Value} [known] when the facts were known, if that was before today
  */
-async function addReport(view, record, facts, at) {
-  const withFacts = at && Object.values(facts).every(value => value === '') ? record : await record.add('facts', {...facts, ...view.author});
+async function addReport(view, record, facts, at, known) {
+  const withFacts = at && Object.values(facts).every(value => value === '') ? record
+    : await record.add('facts', {...facts, ...known ? {at: known} : {}, ...view.author});
   return at ? withFacts.add(AWARE, {at, ...view.author}) : withFacts;
 }
+
+/**
+ * The question about danger is about today, whatever date the form has.
+ * @param {RecordView} view
+ * @param {RecordView['record']} record
+ * @param {import('../records/types').Value | undefined} danger
+ */
+const addDanger = (view, record, danger) => danger ? record.add('facts', {[DANGER]: danger, ...view.author}) : record;
 
 /**
  * Opens the form for new facts. It starts empty, so that an old answer is never recorded as a new one.
