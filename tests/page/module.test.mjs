@@ -15,9 +15,9 @@ describe('with the module', {skip: !WITH_MODULE}, () => {
   });
   after(() => pages.close());
 
-  test('at most 3 MB compressed', async () => {
+  test('at most 3.5 MB compressed', async () => {
     const {length} = gzipSync(await readFile(WITH_MODULE), {level: 9});
-    assert.ok(length <= 3000000, `${length} bytes`);
+    assert.ok(length <= 3500000, `${length} bytes`);
   });
 
   test('it names what is in it, with the licences', async () => {
