@@ -9,10 +9,12 @@ const char *safeguard_other_names_find_choice (SafeguardPolicy *policy,
                                                const SafeguardField *field,
                                                const SafeguardNode *value);
 /* The doubtful name that an entry uses for its type or for a choice, or NULL. @type is as it was
- * typed, and @given has the entry's fields. Both may be NULL. */
-const char *safeguard_other_names_find_doubtful (const SafeguardFields *fields,
-                                                 const char *type,
-                                                 const SafeguardNode *given);
+ * typed, and @given has the entry's fields. Both may be NULL, and so may @kind. (transfer full) */
+char *safeguard_other_names_find_doubtful (const SafeguardKind *kind,
+                                           const SafeguardContext *context,
+                                           const SafeguardFields *fields,
+                                           const char *type,
+                                           const SafeguardNode *given);
 /* Explains those names in the last entry, and in any that was made on the date of the result. */
 void safeguard_other_names_add_notices (const SafeguardContext *context,
                                         SafeguardSummaryParts *parts);

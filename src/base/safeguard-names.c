@@ -425,6 +425,19 @@ safeguard_name_words_are_same (const SafeguardNameWords *said, const SafeguardNa
   return is_possible && rate_likeness (said, name) == SAFEGUARD_LIKENESS_SAME;
 }
 
+gboolean
+safeguard_name_is_future (const char *name)
+{
+  g_autofree char *text = g_utf8_make_valid (name, -1);
+  g_auto (GStrv) words = g_str_tokenize_and_fold (text, NULL, NULL);
+
+  for (char **word = words; *word != NULL; word++)
+    if (g_str_equal (word[0], "to") && g_strcmp0 (word[1], "be") == 0)
+      return TRUE;
+
+  return FALSE;
+}
+
 /* --- exact meanings */
 
 /* The only id with an equivalent name, or with these initials. */

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "safeguard-act-names-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-record-private.h"
 
@@ -120,6 +121,19 @@ fits_name (char **words, const char *name)
 
   /* One word from a longer name says too little. */
   return words[1] != NULL || g_strv_length (others) == 1;
+}
+
+gboolean
+safeguard_act_name_fits (const char *said, const char *name)
+{
+  g_autoptr (SafeguardNames) names = safeguard_names_new ();
+
+  safeguard_names_add (names, name, NULL);
+
+  g_autofree char *meant = safeguard_names_resolve (names, said);
+  g_auto (GStrv) words = list_words (said);
+
+  return meant != NULL || (words[0] != NULL && fits_name (words, name));
 }
 
 static gboolean
