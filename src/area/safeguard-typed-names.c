@@ -262,6 +262,36 @@ denies (char *const *typed, char *const *id)
   return FALSE;
 }
 
+/* The same for a negative at the end, as in "resolve-failed". */
+static gboolean
+denies_at_end (char *const *typed, char *const *id)
+{
+  guint n = g_strv_length ((char **)typed);
+
+  if (n == 0 || !is_listed ("negatives", typed[n - 1]))
+    return FALSE;
+  for (guint i = 0; i + 1 < n; i++)
+    if (safeguard_word_match (typed[i], id, NULL) > 0)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* Such as "danger-not-ended" for `immediate-danger-ended`, which "no-danger" could mean. */
+static gboolean
+denies_negative_act (char *const *typed, char *const *id)
+{
+  for (; *id != NULL; id++)
+    {
+      char *const act[] = {*id, NULL};
+
+      if (is_listed ("negative-acts", *id) && (denies (typed, act) || denies_at_end (typed, act)))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 static gboolean
 is_only_on_side (char *const *words, const SafeguardNode *side, const SafeguardNode *other)
 {
@@ -283,10 +313,19 @@ safeguard_name_is_opposite (const char *typed, const char *id, const char *label
       if (is_only_on_side (words, other, one) && is_only_on_side (ours, one, other))
         return TRUE;
     }
-  if (!denies (words, ours))
-    return FALSE;
 
   const SafeguardNode *negatives = safeguard_entry_names_get ("negatives");
+  /* "plan-not-ended" says that there is a plan, so it is not `no-child-protection-plan`. */
+  gboolean has_double_negative = denies_negative_act (words, words);
+
+  if (denies_negative_act (words, ours) || (has_double_negative && has_any (ours, negatives)))
+    return TRUE;
+
+  gboolean has_failed = denies_at_end (words, ours) && !is_listed ("any-outcome", id);
+
+  if (!has_failed && !denies (words, ours))
+    return FALSE;
+
   g_auto (GStrv) label_words = safeguard_name_split (label);
   gboolean says_no = has_any (ours, negatives) || has_any (label_words, negatives);
 
