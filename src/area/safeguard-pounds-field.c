@@ -2,13 +2,17 @@
 #include "safeguard-pounds-field-private.h"
 
 #include <math.h>
+#include <string.h>
 
 #include "safeguard-event-error-private.h"
 #include "safeguard-funding-private.h"
 #include "safeguard-sum-private.h"
+#include "safeguard-typed-names-private.h"
 
 /* Above this, a double cannot tell every penny from the next. */
 #define MAX_POUNDS_IN_DOUBLE 1e13
+
+#define DIGITS "0123456789"
 
 gboolean
 safeguard_field_takes_pounds (const SafeguardField *field)
@@ -31,6 +35,25 @@ safeguard_fields_find_pence (const SafeguardFields *fields)
     return NULL;
 
   return safeguard_field_takes_pounds (pence) ? pence : NULL;
+}
+
+const SafeguardField *
+safeguard_fields_find_other_amount (const SafeguardFields *fields, const char *name)
+{
+  for (guint i = 0; i < fields->fields->len; i++)
+    {
+      const SafeguardField *field = fields->fields->pdata[i];
+
+      if (!safeguard_field_is_in_pence (field) || safeguard_field_takes_pounds (field))
+        continue;
+
+      g_auto (GStrv) words = safeguard_name_split (field->name);
+
+      if (safeguard_name_match (name, words[0], NULL) > 0)
+        return field;
+    }
+
+  return NULL;
 }
 
 gboolean
@@ -87,8 +110,14 @@ safeguard_field_store_pounds (const SafeguardField *field,
 
   g_autofree char *text = spell_amount (value);
   g_autoptr (GError) failure = NULL;
+  const char *point = strchr (text, '.');
   SafeguardPounds amount;
 
+  /* A ledger may write nothing as a dash, or add zeros. Typed, "1.500" may mean 1,500. */
+  if (strpbrk (text, DIGITS) == NULL)
+    return reject_amount ("the amount is not a number", error);
+  if (point != NULL && strspn (point + 1, DIGITS) > 2)
+    return reject_amount ("the amount has more than two decimal places", error);
   if (!safeguard_pounds_parse (text, &amount, &failure))
     return failure->code == SAFEGUARD_ERROR_OUT_OF_RANGE
                ? reject_range (field, *text == '-', error)

@@ -95,6 +95,11 @@ class ErrorsTest(unittest.TestCase):
         for kind, event, wrong in (
                 ('dispute', 'not-resolved', 'resolved'), ('dispute', 'unresolved', 'resolved'),
                 ('dispute', 'de-escalated', 'escalated'), ('dispute', 'no-reply', 'responded'),
+                ('dispute', 'resolve-failed', 'resolved'), ('concern', 'danger-not-ended', 'immediate-danger-ended'),
+                ('concern', 'immediate-danger-not-ended', 'immediate-danger-ended'),
+                ('concern', 'plan-not-ended', 'child-protection-plan-ended'),
+                ('concern', 'plan-not-ended', 'no-child-protection-plan'),
+                ('concern', 'case-not-closed', 'case-closed'), ('concern', 'case-not-closed', 'early-help-ended'),
                 ('concern', 'child-not-seen', 'child-seen'), ('concern', 'care-plan-made', 'care-order-made'),
                 ('concern', 'early-help-started', 'early-help-ended'), ('fund', 'unpaid', 'paid'),
                 ('incident', 'notification-not-sent', 'notification-sent')):
@@ -103,6 +108,21 @@ class ErrorsTest(unittest.TestCase):
                 self.assertIsNone(error.nearest)
                 self.assertEqual(len(list_items(error.remedy)), 8)
                 self.assertNotIn(wrong, list_items(error.remedy))
+
+    def test_a_negative_still_leads_to_the_event_that_says_it(self):
+        for kind, event, meant in (('concern', 'danger-not-ended', 'immediate-danger'),
+                                   ('concern', 'no-immediate-danger', 'immediate-danger-ended'),
+                                   ('meeting', 'vote-failed', 'vote')):
+            with self.subTest(event):
+                self.assertEqual(list_items(self.reject(kind, event).remedy)[0], meant)
+
+    def test_a_forecast_is_not_sent_to_the_budget(self):
+        for name in ('forecast-pounds', 'forecast', 'forecastAmount'):
+            with self.subTest(name):
+                error = self.reject('fund', 'budgeted', heading='training', **{name: 14000})
+                self.assertIsNone(error.nearest)
+                self.assertEqual(re.search(r'\S+=\S+NUMBER|pounds', error.remedy)[0], 'forecast-pence=£NUMBER')
+                self.assertNotIn("'pounds'", error.remedy)
 
     def test_only_a_typing_mistake_has_a_nearest_type(self):
         for kind, event, nearest in (

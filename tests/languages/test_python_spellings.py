@@ -55,6 +55,8 @@ class PoundsTest(Case):
         for fields, code in (
                 ({'pounds': 19.999}, 'wrong-type'), ({'pounds': '0.001'}, 'wrong-type'),
                 ({'pounds': 1e-9}, 'wrong-type'), ({'pounds': -1}, 'out-of-range'),
+                ({'pounds': '-'}, 'wrong-type'), ({'pounds': '£ -'}, 'wrong-type'), ({'pounds': '()'}, 'wrong-type'),
+                ({'pounds': '1.500'}, 'wrong-type'), ({'pounds': '£14.000'}, 'wrong-type'),
                 ({'pounds': '12,50'}, 'wrong-type'), ({'pounds': '5k'}, 'wrong-type'), ({'pounds': True}, 'wrong-type'),
                 ({'pounds': [1, 2]}, 'wrong-type'), ({'pounds': '5 CR'}, 'wrong-type'),
                 ({'pounds': '9' * 30}, 'out-of-range'), ({'pounds': 1, 'pence': 100}, 'duplicate-key'),
@@ -122,6 +124,26 @@ class OtherNamesTest(Case):
                 self.assertEqual(find_notices(self.start(stored), 'retract entry'), [])
                 self.assertEqual(*([(item.id, item.state) for item in one.evaluate().checklist]
                                    for one in (incident, self.start(stored))))
+
+    def test_a_future_act_is_explained(self):
+        for name, stored in (('notification-to-be-sent', 'notification-sent'),
+                             ('Panel to be notified', 'notification-sent'),
+                             ('rapid-review-to-be-held', 'review-undertaken')):
+            with self.subTest(name):
+                incident = AREA.create('incident')
+                incident.add(name, id='soon')
+                event = list_stored(incident)[-1]
+                self.assertEqual((event['type'], event['entered-as']), (stored, name.lower().replace(' ', '-')))
+                self.assertEqual(len(find_notices(incident, stored, 'already happened', 'retract entry soon')), 1)
+
+    def test_every_spelling_of_a_doubtful_name_is_explained(self):
+        for name in ('rapid-review-is-started', 'the-rapid-review-started', 'rapidReviewStarted'):
+            with self.subTest(name):
+                incident = self.start(name)
+                self.assertEqual(list_stored(incident)[-1]['entered-as'], 'rapid-review-started')
+                self.assertEqual(len(find_notices(incident, 'rapid-review-convened', 'retract entry met')), 1)
+        for name in ('rapid-review-meeting', 'the-panel-is-notified', 'Rapid review convened'):
+            self.assertNotIn('entered-as', store('incident', name))
 
     def test_the_notice_ends_once_the_record_has_moved_on(self):
         incident = self.start('rapid-review-started')
