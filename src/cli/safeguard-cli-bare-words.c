@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-cli-change-private.h"
+#include "safeguard-name-words-private.h"
 
 #define HOW_TO_WRITE "Write NAME=VALUE, with quotes around spaces, as in text='He is often hungry'."
 
@@ -54,10 +55,57 @@ offer_hyphens (SafeguardCommand *command, char *words, JsonObject *schema)
 {
   g_autofree char *type = g_strdelimit (g_ascii_strdown (g_strstrip (words), -1), " ", '-');
 
+  if (safeguard_name_is_future (type))
+    safeguard_command_misuse (command, "those words are about something that has not happened yet\n"
+                                       "Add the event after it happens. To record a plan, use "
+                                       "'safeguard add FILE note text=TEXT'.");
+  else
+    safeguard_command_misuse (command,
+                              "the name of an event is one word, with hyphens\n"
+                              "Use 'safeguard add FILE %s' if it says what happened (%s).",
+                              type, safeguard_json_text (schema, "title"));
+}
+
+static gboolean
+has_choice (JsonObject *field, const char *id)
+{
+  for (guint i = 0; i < safeguard_json_length (field, "oneOf"); i++)
+    if (g_strcmp0 (safeguard_cli_get_choice_id (safeguard_json_element (field, "oneOf", i)), id)
+        == 0)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* Returns FALSE unless @words are a fact and then yes or no. Without its answer, "neglect no" would
+ * record neglect. */
+static gboolean
+offer_fact (SafeguardCommand *command, const char *words)
+{
+  g_autofree char *id = g_strdelimit (g_strstrip (g_ascii_strdown (words, -1)), " _", '-');
+  const char *name = g_str_has_prefix (id, "facts-") ? id + strlen ("facts-") : id;
+  char *last = strrchr (name, '-');
+  SafeguardAnswer reply = SAFEGUARD_ANSWER_UNDETERMINED;
+
+  if (last != NULL)
+    safeguard_cli_read_reply (last + 1, &reply);
+  if (reply == SAFEGUARD_ANSWER_UNDETERMINED)
+    return FALSE;
+  *last = '\0';
+
+  const char *answer = reply == SAFEGUARD_ANSWER_YES ? "yes" : "no";
+  g_autoptr (JsonObject) facts = safeguard_cli_describe (command, "facts");
+  JsonObject *fields
+      = safeguard_json_object (safeguard_json_object (facts, "schema"), "properties");
+
+  if (!has_choice (safeguard_json_object (fields, name), answer))
+    return FALSE;
   safeguard_command_misuse (command,
-                            "the name of an event is one word, with hyphens\n"
-                            "Use 'safeguard add FILE %s' if it says what happened (%s).",
-                            type, safeguard_json_text (schema, "title"));
+                            "a fact and its answer are joined with '='\n"
+                            "Use 'safeguard add FILE facts %s=%s'.",
+                            name, answer);
+
+  return TRUE;
 }
 
 static gboolean
@@ -71,6 +119,10 @@ safeguard_cli_reject_bare_words (SafeguardCommand *command, JsonObject *change, 
 {
   g_autofree char *type = g_utf8_make_valid (safeguard_json_text (change, "type"), -1);
   g_autofree char *whole = position <= 2 ? join_words (command, 1) : g_strdup (type);
+
+  if (position <= 2 && offer_fact (command, whole))
+    return;
+
   g_autoptr (JsonObject) as_whole = safeguard_cli_describe (command, whole);
   g_autoptr (JsonObject) as_typed = safeguard_cli_describe (command, type);
 

@@ -283,6 +283,8 @@ class Numbers(RecordTest):
         for amount in ('£', '£1.005', '£12 DR'):
             self.assert_refused(('add', 'r.json', 'received', 'from=health', f'pence={amount}'), 'wrong-type')
         self.assert_refused(('add', 'r.json', 'received', 'from=health', 'pence=12.50'), 'wrong-type', "'pounds'")
+        for amount in ('-', '1.500'):
+            self.assert_refused(('add', 'r.json', 'received', 'from=health', f'pounds={amount}'), 'wrong-type')
         self.assertEqual([event['pence'] for event in self.events()], [125050, 1200])
 
 
@@ -405,6 +407,23 @@ class Words(RecordTest):
         self.assertRegex(self.run_command('add', 'r.json', 'not', 'breathing')[1], '^!!! ')
         self.assertEqual(self.events(), [])
 
+    def test_a_future_act_is_not_recommended(self):
+        self.new('incident')
+        status, _, said = self.run_command('add', 'r.json', 'notification', 'to', 'be', 'sent')
+        self.assertEqual((status, self.events()), (2, []))
+        self.assertIn('text=TEXT', said)
+        self.assertNotIn('-sent', said)
+
+    def test_a_fact_keeps_its_answer(self):
+        self.new('concern')
+        for words, entry in (('neglect no', 'neglect=no'), ('facts neglect No', 'neglect=no'),
+                             ('immediate danger yes', 'immediate-danger=yes')):
+            with self.subTest(words):
+                status, _, said = self.run_command('add', 'r.json', *words.split())
+                self.assertEqual(status, 2)
+                self.assertIn(f'facts {entry}', said)
+        self.assertEqual(self.events(), [])
+
     def test_a_subject_gets_its_kind_of_record(self):
         for words, kind in (('new rapid-review', 'incident'), ('new escalation x.json --area leeds', 'dispute'),
                             ('thresholds', 'concern'), ('rapid review', 'incident'), ('funding', 'fund')):
@@ -444,6 +463,18 @@ class Terminal(RecordTest):
         self.assertEqual(user.status(), 0)
         self.assertEqual([(event['at'], event['pence']) for event in self.events()],
                          [('2026-09-01', 5000), ('2026-10-01', 1250)])
+
+    def test_an_amount_is_asked_for_in_pounds(self):
+        self.new('fund')
+        user = self.start()
+        user.type(user.number_of('Money is spent'))
+        user.answer('at [', '1/10/2026')
+        user.answer('heading [', '1')
+        self.assertRegex(user.said, r'(?s)£1,250\.50.*in pence')
+        self.assertNotIn('Amount in pence', user.said)
+        user.answer('pence [', '£12.50')
+        user.type('.')
+        self.assertEqual((user.status(), self.events()[0]['pence']), (0, 1250))
 
     def test_danger_does_not_wait_and_stopping_saves_nothing(self):
         self.new('concern')
