@@ -72,5 +72,6 @@ scenarios:
         - {id: exploitation-data}
         - {id: exploitation-profile}
         - {id: exploitation-challenges-operations}
-        - {id: exploitation-assures-support}
+        - id: exploitation-assures-support  # Section 4.7 gives the group only the job of seeking assurance.
+          name: Seek assurance that victims get effective support, and that there are robust ways to disrupt and prosecute perpetrators
         - {id: exploitation-exchanges}

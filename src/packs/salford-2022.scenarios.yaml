@@ -82,6 +82,10 @@ scenarios:
     checklist: multi-agency-review
     input: {present: [high-risk], absent: [involves-several-agencies, learning-for-other-partners]}
     expect: {result: {answer: "yes"}}
+  - name: telling children what was done is an aim, not a promise
+    verb: policy-show
+    expect:
+      commitments: {$some: [{id: voice-fed-back, name: The partnership aims to tell children what was done in response to their views}]}
   - name: the business support unit has exactly ten duties
     verb: policy-show
     of: business-support
