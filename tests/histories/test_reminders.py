@@ -38,6 +38,12 @@ class Assessments(unittest.TestCase):
                     self.assertTrue(case.result.checklist)
                     self.assertFalse(is_reminded(case, subject))
 
+    def test_it_leaves_room_for_the_question_about_harm(self):
+        case = Case('leeds').then(f'{WORKER} young-carer', 'tick')
+        [question] = [one for one in case.result.summary.questions if one.fact == 'signs-of-harm']
+        self.assertIn(question.ask, str(case.result.summary))
+        self.assertTrue(is_reminded(case.then('referral-received'), 'young carer'))
+
     def test_a_young_carers_own_assessment_ends_it(self):
         case = play(f'{WORKER} young-carer', REFUSED, 'young-carer-assessed')
         self.assertEqual((case.view.status, is_reminded(case, 'young carer')), ('closed', False))
