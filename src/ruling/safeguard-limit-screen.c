@@ -7,6 +7,7 @@
 #include "safeguard-clock-holiday-end-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-short-headline-private.h"
+#include "safeguard-summary-notices-private.h"
 #include "safeguard-summary-step-private.h"
 #include "safeguard-duty-source-private.h"
 
@@ -462,10 +463,8 @@ ask_until (const SafeguardLimitScreen *self, SafeguardClock *clock)
     return;
 
   g_autofree char *day = safeguard_whom_to_ring_say_return (at_once->until, self->at);
-  g_autofree char *text = safeguard_phrase_fill ("summary-safe-until", "day", day, "ring",
-                                                 at_once->ring->says, (char *)NULL);
 
-  safeguard_summary_add_safety_notice (self->out, text);
+  safeguard_summary_ask_if_safe_until (self->out, day, at_once->ring->says);
 }
 
 /* Warn about bank holidays if at most this many working days remain. Someone who sends invitations

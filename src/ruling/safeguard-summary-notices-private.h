@@ -13,6 +13,7 @@ typedef struct
   char *caveat;          /* its short form, if it is about a source; otherwise NULL */
   const char *id;        /* a static string, or NULL */
   gboolean is_about_age; /* of a source */
+  char *after_death;     /* the notice to show instead if the child has died, or NULL */
 } SafeguardNoticeKind;
 
 /* Adds @notice and removes any others with @id, a static string. Does nothing if @notice is NULL.
@@ -20,6 +21,12 @@ typedef struct
 void safeguard_summary_set_notice (SafeguardSummaryParts *self, const char *id, const char *notice);
 /* The notice's id is the finding's code. */
 void safeguard_summary_add_finding_notice (SafeguardSummaryParts *self, SafeguardFinding *finding);
+/* Asks whether the child is safe until @day. @ring says who to call if not. */
+void safeguard_summary_ask_if_safe_until (SafeguardSummaryParts *self,
+                                          const char *day,
+                                          const char *ring);
+/* Rewords the notices that are about a living child. */
+void safeguard_summary_word_notices_after_death (SafeguardSummaryParts *self);
 /* Removes every notice that has this id. */
 void safeguard_summary_remove_notice (SafeguardSummaryParts *self, const char *id);
 const SafeguardNoticeKind *safeguard_summary_peek_notice_kind (const SafeguardSummaryParts *self,

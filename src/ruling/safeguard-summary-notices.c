@@ -11,6 +11,7 @@ static void
 free_kind (gpointer kind)
 {
   g_free (((SafeguardNoticeKind *)kind)->caveat);
+  g_free (((SafeguardNoticeKind *)kind)->after_death);
   g_free (kind);
 }
 
@@ -32,6 +33,7 @@ add_with_kind (SafeguardSummaryParts *self, const char *notice, SafeguardNoticeK
   if (!kind.is_about_safety && kind.caveat == NULL && kind.id == NULL)
     return;
   kind.caveat = g_strdup (kind.caveat);
+  kind.after_death = g_strdup (kind.after_death);
   if (self->notice_kinds == NULL)
     self->notice_kinds = g_hash_table_new_full (NULL, NULL, NULL, free_kind);
   g_hash_table_insert (self->notice_kinds, self->notices->pdata[position],
@@ -56,14 +58,44 @@ safeguard_summary_add_finding_notice (SafeguardSummaryParts *self, SafeguardFind
 }
 
 void
+safeguard_summary_ask_if_safe_until (SafeguardSummaryParts *self, const char *day, const char *ring)
+{
+  g_autofree char *usual
+      = safeguard_phrase_fill ("summary-safe-until", "day", day, "ring", ring, (char *)NULL);
+  g_autofree char *after_death
+      = safeguard_phrase_fill ("summary-others-safe-until", "day", day, "ring", ring, (char *)NULL);
+
+  add_with_kind (self, usual,
+                 (SafeguardNoticeKind){.is_about_safety = TRUE, .after_death = after_death});
+}
+
+static void
+remove_at (SafeguardSummaryParts *self, guint position)
+{
+  g_hash_table_remove (self->notice_kinds, self->notices->pdata[position]);
+  g_free (g_ptr_array_steal_index (self->notices, position));
+}
+
+void
+safeguard_summary_word_notices_after_death (SafeguardSummaryParts *self)
+{
+  for (guint i = self->notices->len; i-- > 0;)
+    {
+      g_autofree char *text = g_strdup (safeguard_summary_peek_notice_kind (self, i)->after_death);
+
+      if (text == NULL)
+        continue;
+      remove_at (self, i);
+      safeguard_summary_add_safety_notice (self, text);
+    }
+}
+
+void
 safeguard_summary_remove_notice (SafeguardSummaryParts *self, const char *id)
 {
   for (guint i = self->notices->len; i-- > 0;)
     if (g_strcmp0 (safeguard_summary_peek_notice_kind (self, i)->id, id) == 0)
-      {
-        g_hash_table_remove (self->notice_kinds, self->notices->pdata[i]);
-        g_free (g_ptr_array_steal_index (self->notices, i));
-      }
+      remove_at (self, i);
 }
 
 void

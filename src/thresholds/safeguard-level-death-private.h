@@ -10,5 +10,9 @@ gboolean safeguard_level_ruling_child_has_died (SafeguardLevelRuling *self);
 const char *safeguard_step_word_after_death (const SafeguardLayers *layers, const char *step);
 /* The headline that replaces the duty's own, or NULL. */
 const char *safeguard_level_ruling_find_death_headline (SafeguardLevelRuling *self);
-/* Does nothing unless the child has died. */
-void safeguard_level_ruling_word_steps_after_death (SafeguardLevelRuling *self, GPtrArray *steps);
+/* Rewords the notices, and the advice about the family in an emergency. */
+void safeguard_summary_word_after_death (SafeguardSummaryParts *self,
+                                         const SafeguardLayers *layers);
+/* The same, and the steps too. Does nothing unless the child has died. */
+void safeguard_level_ruling_word_after_death (SafeguardLevelRuling *self,
+                                              SafeguardSummaryParts *out);

@@ -3,6 +3,7 @@
 
 #include "safeguard-concern-steps-private.h"
 #include "safeguard-duty-step-private.h"
+#include "safeguard-summary-notices-private.h"
 #include "safeguard-summary-step-private.h"
 #include "safeguard-text-private.h"
 
@@ -32,18 +33,33 @@ safeguard_level_ruling_find_death_headline (SafeguardLevelRuling *self)
   const SafeguardDutyStep *first = steps->pdata[0];
   gboolean is_now = safeguard_duty_peek_urgency (self->duty) == SAFEGUARD_URGENCY_NOW;
 
+  /* The short headline for an emergency names the service, and does not mention the child. */
+  if (self->harm.danger == SAFEGUARD_ANSWER_YES)
+    return safeguard_duty_peek_texts (self->duty)->brief;
+
   return safeguard_concern_step_get (self->thresholds->layers,
                                      is_now ? "now-after-death" : "today-after-death", first->id);
 }
 
 void
-safeguard_level_ruling_word_steps_after_death (SafeguardLevelRuling *self, GPtrArray *steps)
+safeguard_summary_word_after_death (SafeguardSummaryParts *self, const SafeguardLayers *layers)
+{
+  const char *family = safeguard_concern_step_get (layers, "review-after-death", "family");
+
+  if (self->danger && family != NULL)
+    safeguard_summary_set_family (self, family, self->tell_family);
+  safeguard_summary_word_notices_after_death (self);
+}
+
+void
+safeguard_level_ruling_word_after_death (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
 {
   if (!safeguard_level_ruling_child_has_died (self))
     return;
-  for (guint i = 0; i < steps->len; i++)
+  safeguard_summary_word_after_death (out, self->thresholds->layers);
+  for (guint i = 0; i < out->steps->len; i++)
     {
-      SafeguardSummaryStep *step = steps->pdata[i];
+      SafeguardSummaryStep *step = out->steps->pdata[i];
       const char *text = safeguard_step_word_after_death (self->thresholds->layers, step->rule);
 
       if (text != NULL)

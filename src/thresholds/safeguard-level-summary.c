@@ -509,10 +509,8 @@ ask_if_safe_until (SafeguardLevelRuling *self,
     return;
 
   g_autofree char *day = safeguard_whom_to_ring_say_return (until, at);
-  g_autofree char *text
-      = safeguard_phrase_fill ("summary-safe-until", "day", day, "ring", ring->says, (char *)NULL);
 
-  safeguard_summary_add_safety_notice (out, text);
+  safeguard_summary_ask_if_safe_until (out, day, ring->says);
 }
 
 /* If the area's document is only partly included, the rest may say more. */
@@ -723,7 +721,7 @@ safeguard_level_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts
   out->officer = officer;
   summarise (SAFEGUARD_LEVEL_RULING (ruling), out);
   out->officer = NULL;
-  safeguard_level_ruling_word_steps_after_death (SAFEGUARD_LEVEL_RULING (ruling), out->steps);
+  safeguard_level_ruling_word_after_death (SAFEGUARD_LEVEL_RULING (ruling), out);
   if (safeguard_level_ruling_has_no_lead (SAFEGUARD_LEVEL_RULING (ruling)))
     reassign_steps_of_lead (ruling->layers, out->steps);
 }

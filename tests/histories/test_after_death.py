@@ -8,14 +8,18 @@ from generator import list_facts, list_indicators
 
 LIVING = re.compile(r"go(es)? home|home is safe|child's own words|keep the child|"
                     r"(see|ask|speak to|stay with|get|give|offer) the child\b|the child (is|needs|may|will)\b|"
-                    r"cares for the child|begin treatment", re.IGNORECASE)
+                    r"cares for the child|begin treatment|child feels well|is the child safe|tell the child\b",
+                    re.IGNORECASE)
 KEEPERS = [Case('rutland').then(f'facts age=9 record-keeper={role}') for role in ('teacher', 'social-worker')]
 
 
+def list_summary(summary):
+    return [summary.headline, summary.short, summary.family or '', *summary.notices]
+
+
 def list_wording(case):
-    items = [item for item in case.result.checklist
-             if item.state in ('due', 'overdue', 'advice', 'later') and not item.id.startswith('call-999')]
-    return [case.result.summary.headline, case.result.summary.short, *(item.name for item in items),
+    items = [item for item in case.result.checklist if item.state in ('due', 'overdue', 'advice', 'later')]
+    return [*list_summary(case.result.summary), *(item.name for item in items),
             *(item.to_do_label or '' for item in items)]
 
 
@@ -44,9 +48,22 @@ class AfterDeath(unittest.TestCase):
             self.assertIn(task, after.view.tasks)
             self.assertTrue(any(item.id.startswith('check-siblings') for item in after.result.checklist))
 
-    def test_999_is_unchanged(self):
-        living, dead = (KEEPERS[0].then(f'facts immediate-danger {more}').result.summary for more in ('', 'child-died'))
-        self.assertEqual((dead.danger, dead.headline, dead.steps[0].act), (True, living.headline, living.steps[0].act))
+    def test_999_stays_first(self):
+        for fact in 'immediate-danger', 'overdose':
+            living = KEEPERS[0].then(f'facts {fact}')
+            for case in KEEPERS[0].then(f'facts {fact} child-died'), living.then('child-death-known'):
+                self.assert_is_reworded(case)
+                summary = case.result.summary
+                self.assertEqual((summary.danger, summary.short), (True, living.result.summary.short))
+                self.assertRegex(summary.steps[0].act, r'^Call 999\..*ambulance')
+
+    def test_at_night_it_asks_about_other_children(self):
+        night = Case('rutland')
+        night.now = night.now.replace(hour=21)
+        for moves in 'facts neglect child-died', 'facts neglect; child-death-known':
+            case = night.then('facts age=9 record-keeper=teacher', moves)
+            self.assert_is_reworded(case)
+            self.assertEqual(sum('other children safe until' in text for text in case.result.summary.safety_notices), 1)
 
     def test_the_usual_words_return_if_the_death_is_retracted(self):
         before = KEEPERS[0].then('facts unexplained-injury')

@@ -418,5 +418,17 @@ class LifetimeTest(unittest.TestCase):
         self.assertEqual(clocks, {('2026-09-14', 'overdue')})
 
 
+class AfterDeath(unittest.TestCase):
+    def test_the_summary_is_not_about_a_living_child(self):
+        rules = Safeguard.Area.open('rutland').find_policy('2025-03-03').thresholds
+        for fact in 'immediate-danger', 'overdose', 'neglect', 'suicidal', 'nobody-to-care':
+            concern = Safeguard.Concern(rules, facts={fact: True, 'child-died': True})
+            summary = rules.assess_at(concern, '2025-03-03T21:00').summary
+            with self.subTest(fact):
+                self.assertNotRegex(summary.to_text(),
+                                    '(?i)stay with the child|is the child safe|feels well|tell the child ')
+                self.assertEqual(summary.is_danger(), fact in ('immediate-danger', 'overdose'))
+
+
 if __name__ == '__main__':
     unittest.main()
