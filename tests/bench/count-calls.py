@@ -19,9 +19,11 @@ from pathlib import Path
 from calls import WITH_HANDLE, find_program, make_environment
 
 MAX_BESIDE_RECORD, MAX_BESIDE_EARLIER, MAX_GROWTH = 2, 1.1, 13
+MAX_QUADRATIC_GROWTH = 10 ** 2  # for forms that have each open report read again
 FIRST_DAY, DAYS = date(2024, 1, 1), 1080
 SIGNS = ['self-harm', 'exploitation', 'goes-missing', 'domestic-abuse']
 NO = dict.fromkeys(['immediate-danger', 'abuse', 'sexual-abuse', 'radicalisation', *SIGNS], 'no')
+POLICE_REPORT = {'reporter': 'police-officer', 'domestic-abuse': 'yes'}
 PLAN = ['referral-received', 'referral-decided', 'strategy-discussion', 'section-47-enquiry-completed',
         'assessment-completed', 'initial-conference-held']
 LIST_QUESTIONS = '''
@@ -67,15 +69,19 @@ def write_concern(path: Path, form: Form, n_forms: int) -> str:
 
 def compare_forms(build: Path) -> Iterator[Ratio]:
     questions = subprocess.check_output([sys.executable, '-c', LIST_QUESTIONS], env=make_environment(build), text=True)
-    shapes: dict[str, tuple[int, Form]] = {
-        'whole forms with blanks': (40, lambda _: {**dict.fromkeys(questions.split(), 'unknown'), 'neglect': 'yes'}),
-        'short forms with one "yes"': (100, lambda _: {**NO, 'neglect': 'yes'}),
-        'short forms with a different "yes"': (100, lambda number: {**NO, SIGNS[number % len(SIGNS)]: 'yes'})}
-    for title, (size, form) in shapes.items():
+    shapes: dict[str, tuple[int, float, Form]] = {
+        'whole forms with blanks': (
+            40, MAX_GROWTH, lambda _: {**dict.fromkeys(questions.split(), 'unknown'), 'neglect': 'yes'}),
+        'short forms with one "yes"': (100, MAX_GROWTH, lambda _: {**NO, 'neglect': 'yes'}),
+        'short forms with a different "yes"': (
+            100, MAX_GROWTH, lambda number: {**NO, SIGNS[number % len(SIGNS)]: 'yes'}),
+        'short forms and police reports in turn': (
+            60, MAX_QUADRATIC_GROWTH, lambda number: POLICE_REPORT if number % 2 else {**NO, 'neglect': 'yes'})}
+    for title, (size, limit, form) in shapes.items():
         with tempfile.TemporaryDirectory() as folder:
             jobs = [write_concern(Path(folder, str(n_forms)), form, n_forms) for n_forms in (size, size * 10)]
             few, many = count(build, build, jobs).values()
-        yield f'{size * 10} / {size} {title}', many / few, MAX_GROWTH
+        yield f'{size * 10} / {size} {title}', many / few, limit
 
 
 def main() -> int:

@@ -11,11 +11,11 @@ typedef gboolean (*SafeguardWorryTest) (SafeguardConcernFile *file,
                                         const SafeguardWorry *worry,
                                         guint fact);
 
-/* Each returns the position of a worry that passes, or the number of worries if none does. */
-guint safeguard_concern_find_next_worry (SafeguardConcernFile *file,
-                                         SafeguardWorryTest test,
-                                         guint fact,
-                                         guint from);
+/* The position of the first worry that passes, from @from and before @end, or @end if none does.
+ * @end must not be more than the number of worries. */
+guint safeguard_concern_find_next_worry (
+    SafeguardConcernFile *file, SafeguardWorryTest test, guint fact, guint from, guint end);
+/* The position of the last worry that passes, or the number of worries if none does. */
 guint
 safeguard_concern_find_last_worry (SafeguardConcernFile *file, SafeguardWorryTest test, guint fact);
 /* Makes every search test @worry again. */

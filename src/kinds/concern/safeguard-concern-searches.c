@@ -94,14 +94,12 @@ has_word_failed (const SafeguardWorrySearch *self, guint position)
 }
 
 guint
-safeguard_concern_find_next_worry (SafeguardConcernFile *file,
-                                   SafeguardWorryTest test,
-                                   guint fact,
-                                   guint from)
+safeguard_concern_find_next_worry (
+    SafeguardConcernFile *file, SafeguardWorryTest test, guint fact, guint from, guint end)
 {
   SafeguardWorrySearch *search = get_search (file, test, fact);
 
-  for (guint i = from; i < file->worries->len; i++)
+  for (guint i = from; i < end; i++)
     {
       guint64 untested = ~search->failed[i / WORD_BITS] >> (i % WORD_BITS);
 
@@ -111,10 +109,10 @@ safeguard_concern_find_next_worry (SafeguardConcernFile *file,
           continue;
         }
       i += (guint)__builtin_ctzll (untested);
-      if (i < file->worries->len && try_worry (search, file, fact, i))
+      if (i < end && try_worry (search, file, fact, i))
         return i;
     }
-  return file->worries->len;
+  return end;
 }
 
 guint
