@@ -6,13 +6,14 @@ import unittest
 import safeguard
 
 PLACES = [('rutland', '2027-03-01'), ('rutland', '2027-05-04'), ('kent', '2027-01-04'), ('leeds', '2027-01-04'),
-          ('stockport', '2027-01-04'), ('stockport', '2010-10-01'), ('stockport', '2018-03-01'), ('stockport', '2019-10-01'),
-          ('salford', '2022-10-03'), ('cheshire-west-and-chester', '2019-10-01')]
+          ('stockport', '2027-01-04'), ('stockport', '2010-10-01'), ('stockport', '2018-03-01'),
+          ('stockport', '2019-10-01'), ('salford', '2022-10-03'), ('cheshire-west-and-chester', '2019-10-01')]
 TEAM = 'team-established'
 
 
 def ask(area, date, **more):
-    answer = safeguard.answer({'safeguard-request': 1, 'verb': 'duties', 'policy': area, 'model': True, 'at': date, **more})
+    answer = safeguard.answer({'safeguard-request': 1, 'verb': 'duties', 'policy': area, 'model': True,
+                               'at': date, **more})
     return {entry['clock']: entry for name in ('entries', 'undated') for entry in answer[name]}
 
 
@@ -35,7 +36,8 @@ class OneListTest(unittest.TestCase):
                 self.assertEqual(len(result.table('duties').rows), len(list_duties(result)))
 
     def test_it_has_the_meetings_the_suggestions_and_the_team(self):
-        self.assertLessEqual({'yearly-report', 'executive-meeting', 'independent-scrutiny', TEAM}, set(ask('kent', '2027-01-04')))
+        self.assertLessEqual({'yearly-report', 'executive-meeting', 'independent-scrutiny', TEAM},
+                             set(ask('kent', '2027-01-04')))
 
     def test_the_team_is_due_by_1_april_2027_and_is_never_overdue(self):
         self.assertEqual(ask('rutland', '2027-03-01')[TEAM]['due'], '2027-04-01')
@@ -44,7 +46,8 @@ class OneListTest(unittest.TestCase):
             self.assertEqual((entry['due'], entry['overdue']), (None, False))
 
     def test_a_team_that_is_set_up_is_not_asked_for(self):
-        done = {'id': 'd', 'events': [{'type': TEAM, 'at': '2027-02-01'}, {'type': 'subgroups-reported', 'at': '2027-02-01'}]}
+        done = {'id': 'd', 'events': [{'type': TEAM, 'at': '2027-02-01'},
+                                      {'type': 'subgroups-reported', 'at': '2027-02-01'}]}
         for date in '2027-03-01', '2027-09-01':
             duties = ask('rutland', date, input=done)
             self.assertIn('yearly-report', duties)
@@ -57,7 +60,8 @@ class OneListTest(unittest.TestCase):
         self.assertEqual((meeting.state, meeting.due), ('later', None))
         self.assertNotIn(meeting.id, [step.checklist_id for step in result.summary.steps])
         record.add(meeting.act, duty=meeting.subject, at='2018-02-01')
-        self.assertEqual(next(item.done for item in record.evaluate().checklist if item.id == meeting.id), datetime.date(2018, 2, 1))
+        self.assertEqual(next(item.done for item in record.evaluate().checklist if item.id == meeting.id),
+                         datetime.date(2018, 2, 1))
 
 
 if __name__ == '__main__':

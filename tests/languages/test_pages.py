@@ -2,8 +2,8 @@
 """The pages for those who call the library from another language, followed from top to bottom.
 
 SAFEGUARD_PAGES lists those whose tools are on this machine. A block whose first line is a comment with the
-name of a file is that file, or its next part; commands run as they are printed, and the block after them is what they print, where
-"..." stands for anything.
+name of a file is that file, or its next part; commands run as they are printed, and the block after them is what
+they print, where "..." stands for anything.
 """
 import atexit
 import collections

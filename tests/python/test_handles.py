@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """A subject handle is as safe as a record.
 
-Generated cases go through a handle, a simple file and a record. They may differ only in the ways that the manual's table lists.
+Generated cases go through a handle, a simple file and a record. They may differ only as the manual's table says.
 The other tests take their values from the guidance, and use September to November 2026, which have no bank holiday.
 """
 import concurrent.futures
@@ -59,7 +59,8 @@ class Place:
 
     def ask_dispute(self, events, days):
         rules = self.policy.escalation
-        dispute = Safeguard.Dispute(rules, 'd', 'between-partners', ['health', 'police'], events=self.date_events(events))
+        dispute = Safeguard.Dispute(rules, 'd', 'between-partners', ['health', 'police'],
+                                    events=self.date_events(events))
         return rules.assess_at(dispute, self.time(days))
 
     def ask_record(self, kind, events, days):
@@ -69,7 +70,8 @@ class Place:
         return record.evaluate(self.time(days))
 
     def ask_file(self, verb, file, days, **more):
-        return json.loads(DOOR.answer(json.dumps({'safeguard-request': 1, 'verb': verb, 'policy': self.name, 'model': True,
+        return json.loads(DOOR.answer(json.dumps({'safeguard-request': 1, 'verb': verb, 'policy': self.name,
+                                                  'model': True,
                                                   'on': self.date(0), 'at': self.time(days), 'input': file, **more})))
 
 
@@ -115,7 +117,7 @@ class AgreementTest(unittest.TestCase):
         self.assertEqual(values, values[:1] * len(values), path)
 
     def compare_dates(self, handle, result):
-        """A handle has every open deadline of the record, or a notice about it. Its summary names each that is overdue."""
+        """A handle has each of the record's open deadlines, or a notice. Its summary names the overdue ones."""
         ours = {(clock.id, clock.due_text, str(clock.state)) for clock in handle.clocks}
         differences = set()
         suggested = {item.id for item in result.checklist if item.suggested}
@@ -130,7 +132,8 @@ class AgreementTest(unittest.TestCase):
         return differences
 
     def ask_facts(self, rng, place):
-        facts = dict.fromkeys(rng.sample(SIGNS + ['additional-need', 'disabled', 'child-died', 'immediate-danger'], 2), True)
+        facts = dict.fromkeys(rng.sample(SIGNS + ['additional-need', 'disabled', 'child-died', 'immediate-danger'], 2),
+                              True)
         answers = [as_json(place.ask_concern(facts, [], 0)), place.ask_file('assess', {'facts': facts}, 0),
                    as_json(place.ask_record('concern', [('facts', 0, facts)], 0).concern)]
         for key in 'danger', 'urgency', 'action', 'tell_family':
@@ -152,7 +155,8 @@ class AgreementTest(unittest.TestCase):
             self.assertGreaterEqual(handle.summary.action, Safeguard.Action.REFER_TODAY)
         if result.summary.tell_family > Safeguard.TellFamily.YES:
             self.assertGreaterEqual(handle.summary.tell_family, result.summary.tell_family)
-        return self.compare_dates(handle, result) | ({'Undated facts'} if handle.summary.action > result.summary.action else set())
+        is_more_cautious = handle.summary.action > result.summary.action
+        return self.compare_dates(handle, result) | ({'Undated facts'} if is_more_cautious else set())
 
     def ask_incident(self, rng, place):
         facts = {rng.choice(['child-died', 'child-seriously-harmed']): True}
@@ -160,9 +164,11 @@ class AgreementTest(unittest.TestCase):
         events = walk(rng, [rng.choice(['authority-aware', 'authority-aware', 'referral-received'])]
                       + ['notification-sent', 'rapid-review-sent'][:rng.randint(0, 2)])
         days = events[-1][1] + rng.choice([0, 3, 30])
-        handle, result = place.ask_incident(facts, events, days), place.ask_record('incident', [('facts', 0, facts)] + events, days)
+        handle = place.ask_incident(facts, events, days)
+        result = place.ask_record('incident', [('facts', 0, facts)] + events, days)
         answers = [as_json(handle), as_json(result.incident),
-                   place.ask_file('incident', {'facts': facts, 'events': {type: place.date(day) for type, day in events}}, days)]
+                   place.ask_file('incident',
+                                  {'facts': facts, 'events': {type: place.date(day) for type, day in events}}, days)]
         for key in 'notifiable', 'to', 'rapid_review_answer':
             self.assert_same(answers, 'result', key)
         self.assertLessEqual({clock.id for clock in handle.clocks if clock.is_overdue()},
@@ -170,31 +176,36 @@ class AgreementTest(unittest.TestCase):
         return self.compare_dates(handle, result)
 
     def ask_meeting(self, rng, place):
-        present = [{'person': agency, 'agency': agency, **rng.choice([{'as': 'member'}, {'as': 'member'}, {'as': 'substitute'},
-                                                                      {'as': 'substitute', 'authority': rng.random() < .7}])}
+        seats = [{'as': 'member'}] * 3 + [{'as': 'substitute', **more}
+                                          for more in ({}, {'authority': True}, {'authority': False})]
+        present = [{'person': agency, 'agency': agency, **rng.choice(seats)}
                    for agency in PARTNERS if rng.random() < .9]
         meeting = Safeguard.Meeting(place.policy.governance, 'executive', place.date(0))
         for one in present:
             meeting.add_attendee(one['person'], one['as'], one['agency'], None)
             if 'authority' in one:
                 meeting.set_authority(one['person'], one['authority'])
-        result = place.ask_record('meeting', [('opened', 0, {'body': 'executive'})] + [('attended', 0, one) for one in present], 0)
+        result = place.ask_record('meeting', [('opened', 0, {'body': 'executive'})]
+                                  + [('attended', 0, one) for one in present], 0)
         self.assert_same([as_json(place.policy.governance.assess_meeting(meeting)), as_json(result.meeting),
                           place.ask_file('meeting', {'body': 'executive', 'at': place.date(0), 'present': present}, 0)],
                          'result', 'quorate')
         return set()
 
     def ask_dispute(self, rng, place):
-        events, kind = [('raised', 0, {'by': 'health'})], rng.choice([None, None, None, 'Agreed dates', 'Joint escalation'])
-        for type in rng.choices(['escalated', 'immediate-risk', 'at-risk'], [5, 1, 1], k=rng.randint(0, 2) * (kind is None)):
+        events = [('raised', 0, {'by': 'health'})]
+        kind = rng.choice([None, None, None, 'Agreed dates', 'Joint escalation'])
+        for type in rng.choices(['escalated', 'immediate-risk', 'at-risk'], [5, 1, 1],
+                                k=rng.randint(0, 2) * (kind is None)):
             events.append((type, events[-1][1] + rng.randint(1, 6), {'by': 'health'}))
         events += {'Agreed dates': [('redated', 1, {'due': place.date(40), 'reason': 'Both agreed'})],
-                   'Joint escalation': [('escalated', 1, {'by': party}) for party in ('health', 'police')]}.get(kind, [])
+                   'Joint escalation': [('escalated', 1, {'by': party}) for party in PARTNERS[1:]]}.get(kind, [])
         days = events[-1][1] + rng.choice([0, 20])
         head = {'kind': 'between-partners', 'parties': ['health', 'police']}
         handle = place.ask_dispute(events, days)
         result = place.ask_record('dispute', [('raised', 0, {'by': 'health', **head})] + events[1:], days)
-        answers = [as_json(result.dispute), place.ask_file('dispute', {'id': 'd', **head, 'events': place.date_events(events)}, days)]
+        answers = [as_json(result.dispute),
+                   place.ask_file('dispute', {'id': 'd', **head, 'events': place.date_events(events)}, days)]
         if kind != 'Joint escalation':
             answers.append(as_json(handle))
         self.assert_same(answers, 'result', 'stage')
@@ -206,11 +217,13 @@ class AgreementTest(unittest.TestCase):
 
     def ask_fund(self, rng, place):
         events = [('received', 1, {'from': partner, 'pence': rng.randint(1, 9) * 100_000}) for partner in PARTNERS]
-        events += [('spent', 2, {'heading': 'training', 'pence': rng.randint(1, 90_000)}) for _ in range(rng.randint(0, 3))]
+        events += [('spent', 2, {'heading': 'training', 'pence': rng.randint(1, 90_000)})
+                   for _ in range(rng.randint(0, 3))]
         year = f'{place.start.year}-{(place.start.year + 1) % 100}'
         rules = place.policy.funding
         handle = rules.assess_at(Safeguard.Fund(rules, 'f', events=place.date_events(events)), year, place.time(9))
-        self.assertEqual(handle.balance, sum(fields['pence'] * (1 if type == 'received' else -1) for type, _day, fields in events))
+        self.assertEqual(handle.balance,
+                         sum(fields['pence'] * (1 if type == 'received' else -1) for type, _day, fields in events))
         self.assert_same([as_json(handle), as_json(place.ask_record('fund', events, 9).fund),
                           place.ask_file('fund-statement', {'entries': place.date_events(events)}, 9, year=year)],
                          'result', 'surplus')
@@ -245,7 +258,8 @@ class ConcernTest(unittest.TestCase):
         self.assertEqual(result.duty.id, 'possible-harm')
 
     def test_a_second_referral_keeps_the_breach_of_a_late_first_decision(self):
-        result = LEEDS.ask_concern({'neglect': True}, [('referral-received', 1), ('referral-decided', 4), ('referral-received', 10)], 14)
+        result = LEEDS.ask_concern({'neglect': True},
+                                   [('referral-received', 1), ('referral-decided', 4), ('referral-received', 10)], 14)
         self.assertEqual(read_clock(result, 'referral-decision'), ('2026-09-18', 'overdue'))
         self.assertIn('clock-met-late', [finding.code for finding in result.findings])
 
@@ -264,7 +278,8 @@ class ConcernTest(unittest.TestCase):
             self.assertIn('2026-09-28', step_dates(result))
 
     def test_a_second_referral_needs_its_own_decision_in_1_working_day(self):
-        events = [('referral-received', 0), ('referral-decided', 0), ('assessment-completed', 9), ('referral-received', 28)]
+        events = [('referral-received', 0), ('referral-decided', 0), ('assessment-completed', 9),
+                  ('referral-received', 28)]
         result = LEEDS.ask_concern({'neglect': True}, events, 35)
         self.assertEqual(read_clock(result, 'referral-decision'), ('2026-10-06', 'overdue'))
         self.assertIn('2026-10-06', step_dates(result))
@@ -286,7 +301,8 @@ class ConcernTest(unittest.TestCase):
 
     def test_no_time_gives_dates_but_no_states(self):
         rules = LEEDS.policy.thresholds
-        result = rules.assess(Safeguard.Concern(rules, present=['neglect'], events=LEEDS.date_events((type, 0) for type in ENQUIRY)))
+        result = rules.assess(Safeguard.Concern(rules, present=['neglect'],
+                                                events=LEEDS.date_events((type, 0) for type in ENQUIRY)))
         self.assertEqual(read_clock(result, 'initial-conference'), ('2026-09-28', 'not-asked'))
 
     def test_one_notice_names_the_dates_for_a_child_in_care(self):
@@ -375,20 +391,23 @@ class ErrorTest(unittest.TestCase):
         self.assertTrue(self.warns(Safeguard.Review, policy.reviews, 'r', None, events=events))
         self.assertTrue(self.warns(Safeguard.Journey, policy.journeys, 'j', events=events))
         self.assertTrue(self.warns(Safeguard.Dispute, policy.escalation, 'd', 'between-partners', None, events=events))
-        self.assertTrue(self.warns(Safeguard.Dispute, policy.escalation, '', 'between-partners', None, events=events[1:]))
+        self.assertTrue(self.warns(Safeguard.Dispute, policy.escalation, '', 'between-partners', None,
+                                   events=events[1:]))
 
     def test_it_is_said_even_if_nothing_could_be_created(self):
         self.assertTrue(self.warns(Safeguard.assess_contact, 'leeds', ['immediate-danger'], None, '1995-01-01T10:00'))
         self.assertFalse(self.warns(Safeguard.assess_contact, 'leeds', ['neglect'], None, '1995-01-01T10:00'))
-        self.assertTrue(self.warns(Safeguard.Dispute, escalation=LEEDS.policy.escalation, id='', kind='between-partners',
-                                   parties=None, events={'immediate-risk': str(START)}))
+        self.assertTrue(self.warns(Safeguard.Dispute, escalation=LEEDS.policy.escalation, id='',
+                                   kind='between-partners', parties=None, events={'immediate-risk': str(START)}))
 
     def test_every_later_error_repeats_it(self):
         concern = Safeguard.Concern(LEEDS.policy.thresholds)
         concern.add_note('he is unresponsive and not breathing')
         for call, *arguments in ((concern.add_absent, 'local-code-17'), (concern.set_number, 'age', 900),
-                                 (concern.append_event, 'referral-received', 'soon'), (concern.reject_suggestion, 'local-code-17'),
-                                 (concern.append_event, 'referral-received', 5), (LEEDS.policy.thresholds.assess_at, concern, '31/31/2026'),
+                                 (concern.append_event, 'referral-received', 'soon'),
+                                 (concern.reject_suggestion, 'local-code-17'),
+                                 (concern.append_event, 'referral-received', 5),
+                                 (LEEDS.policy.thresholds.assess_at, concern, '31/31/2026'),
                                  (concern.record_judgement, 99, 'social-worker', str(START), 'Seen at home')):
             self.assertTrue(self.warns(call, *arguments), arguments)
 
@@ -400,9 +419,11 @@ class ErrorTest(unittest.TestCase):
         policy, day = LEEDS.policy, str(START)
         self.assertFalse(self.warns(policy.thresholds.assess_facts, ['neglect', 'local-code-17'], ['immediate-danger']))
         for answer in False, 0, 'not known':
-            self.assertFalse(self.warns(Safeguard.Concern, policy.thresholds, facts={'local-code-17': 1, 'immediate-danger': answer}))
+            self.assertFalse(self.warns(Safeguard.Concern, policy.thresholds,
+                                        facts={'local-code-17': 1, 'immediate-danger': answer}))
         self.assertFalse(self.warns(Safeguard.Dispute, policy.escalation, 'd', 'between-partners', None,
-                                    events=[('immediate-risk', day), ('immediate-risk-ended', day), ('local-step-4', day)]))
+                                    events=[('immediate-risk', day), ('immediate-risk-ended', day),
+                                            ('local-step-4', day)]))
 
 
 class LifetimeTest(unittest.TestCase):
@@ -414,7 +435,8 @@ class LifetimeTest(unittest.TestCase):
         self.assertIsNone(weak_policy())
         incident = Safeguard.Incident(rules, facts=HARM, events={'referral-received': str(START)})
         with concurrent.futures.ThreadPoolExecutor(4) as pool:
-            clocks = set(pool.map(lambda _: read_clock(rules.assess_at(incident, LEEDS.time(14)), 'notify-panel'), range(20)))
+            clocks = set(pool.map(lambda _: read_clock(rules.assess_at(incident, LEEDS.time(14)), 'notify-panel'),
+                                  range(20)))
         self.assertEqual(clocks, {('2026-09-14', 'overdue')})
 
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""A constructor stops at its first mistake, but its later input may report danger. The library decides whether it does."""
+"""A constructor stops at its first mistake, but its later input may report danger. The library decides that."""
 import contextlib
 from typing import Any, Callable, Iterable, Iterator, Optional
 
