@@ -73,7 +73,9 @@ LLVMFuzzerTestOneInput (const uint8_t *data, size_t size)
     {
 #ifdef READS_XLS
       g_autoptr (GStringChunk) texts = g_string_chunk_new (256);
-      g_autoptr (GHashTable) types = safeguard_xls_read_types (NULL, given, texts);
+      g_autoptr (GPtrArray) displays
+          = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_sheet_display_unref);
+      g_autoptr (GHashTable) types = safeguard_xls_read_types (NULL, given, texts, displays);
       g_autoptr (GList) cells = g_hash_table_get_keys (types);
 
       for (GList *cell = cells; cell != NULL; cell = cell->next)
