@@ -200,6 +200,18 @@ check_step (const SafeguardCaseworkRules *rules,
     safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL, "%s", problem);
 }
 
+/* By default, `step-done` completes a step only if no other event does. */
+static gboolean
+takes_tick (const SafeguardCaseworkStep *step)
+{
+  if (safeguard_casework_rule_get (step, "tick") != NULL)
+    return safeguard_casework_rule_is_set (step, "tick");
+
+  gboolean has_timescale_event = step->timescale != NULL && step->timescale->met_by[0] != NULL;
+
+  return step->act == NULL && !has_timescale_event;
+}
+
 void
 safeguard_casework_step_compile (SafeguardCaseworkRules *rules,
                                  SafeguardCaseworkStep *step,
@@ -245,10 +257,7 @@ safeguard_casework_step_compile (SafeguardCaseworkRules *rules,
   step->warns = safeguard_casework_rule_is_set (step, "warns");
   step->is_social_cares = whose != NULL ? safeguard_node_as_choice (whose, owners, log) == 1
                                         : step->timescale != NULL;
-  step->takes_tick
-      = safeguard_casework_rule_get (step, "tick") != NULL
-            ? safeguard_casework_rule_is_set (step, "tick")
-            : step->act == NULL && (step->timescale == NULL || step->timescale->met_by[0] == NULL);
+  step->takes_tick = takes_tick (step);
   if (safeguard_casework_rule_get_base (step, "done-by") == NULL)
     for (const SafeguardWhenValue *act = step->act; act != NULL; act = act->next)
       safeguard_when_add_word (rules, &step->done_by, NULL, act->text);
