@@ -106,9 +106,16 @@ may_be_pack_text (SafeguardEvent *event, const SafeguardNode *value)
 {
   static const char *const common[] = {SAFEGUARD_FIELD_REASON, SAFEGUARD_FIELD_RECORDED_BY, NULL};
 
-  return value->kind == SAFEGUARD_NODE_SCALAR && strchr (value->text, ' ') != NULL
-         && !g_str_has_prefix (value->key, "x-") && !g_strv_contains (common, value->key)
-         && !(safeguard_event_is_note (event) && g_str_equal (value->key, "text"));
+  if (value->kind != SAFEGUARD_NODE_SCALAR || strchr (value->text, ' ') == NULL)
+    return FALSE;
+
+  /* These fields come from the application or the library. */
+  if (g_str_has_prefix (value->key, "x-") || g_strv_contains (common, value->key))
+    return FALSE;
+
+  gboolean is_note_text = safeguard_event_is_note (event) && g_str_equal (value->key, "text");
+
+  return !is_note_text;
 }
 
 static gboolean

@@ -15,11 +15,13 @@ find_name (const SafeguardPack *pack)
 
   if (name != NULL && name->text != NULL && *name->text != '\0')
     return name->text;
+  if (!safeguard_pack_is_overlay (pack))
+    return NULL;
 
-  return safeguard_pack_is_overlay (pack)
-                 && (g_str_has_suffix (title, " Partnership") || g_str_has_suffix (title, " Board"))
-             ? title
-             : NULL;
+  gboolean title_names_partnership
+      = g_str_has_suffix (title, " Partnership") || g_str_has_suffix (title, " Board");
+
+  return title_names_partnership ? title : NULL;
 }
 
 static char *

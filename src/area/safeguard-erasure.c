@@ -331,20 +331,35 @@ has_field (const Erasing *self, const char *name)
 }
 
 static gboolean
-reject_only (GError **error, const char *problem)
+reject_chosen_fields (GError **error, const char *problem)
 {
   return safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE, ONLY,
                                             "Name other fields, or erase the whole event.", "%s",
                                             problem);
 }
 
+/* A field that @fields does not list may have text too. */
 static gboolean
-check_only (const Erasing *self, GError **error)
+may_be_typed_text (const SafeguardFields *fields, const char *name)
+{
+  /* The library writes these itself. */
+  if (is_same_field (name, SAFEGUARD_FIELD_CORRECTS)
+      || is_same_field (name, SAFEGUARD_FIELD_TEXT_READ))
+    return FALSE;
+
+  const SafeguardField *field = safeguard_fields_find (fields, name);
+
+  return field == NULL || field->type == SAFEGUARD_FIELD_TEXT
+         || field->type == SAFEGUARD_FIELD_TEXTS;
+}
+
+static gboolean
+check_chosen_fields (const Erasing *self, GError **error)
 {
   const char *type = safeguard_event_get_event_type (self->target);
 
   if (self->only == NULL || self->only->first == NULL)
-    return reject_only (error, "the list of fields is empty");
+    return reject_chosen_fields (error, "the list of fields is empty");
 
   g_autoptr (SafeguardFields) fields = safeguard_area_record_get_fields (self->record, type, error);
 
@@ -352,20 +367,15 @@ check_only (const Erasing *self, GError **error)
     return FALSE;
   SAFEGUARD_NODE_FOREACH (name, self->only)
     {
-      const SafeguardField *field = safeguard_fields_find (fields, name->text);
-
-      if (!has_field (self, name->text) || is_same_field (name->text, SAFEGUARD_FIELD_CORRECTS)
-          || is_same_field (name->text, SAFEGUARD_FIELD_TEXT_READ)
-          || (field != NULL && field->type != SAFEGUARD_FIELD_TEXT
-              && field->type != SAFEGUARD_FIELD_TEXTS))
-        return reject_only (error, "the event has no text field with that name");
+      if (!has_field (self, name->text) || !may_be_typed_text (fields, name->text))
+        return reject_chosen_fields (error, "the event has no text field with that name");
       if (g_str_equal (type, SAFEGUARD_EVENT_NOTE) && is_same_field (name->text, "text"))
         return safeguard_field_error_with_remedy (
             error, SAFEGUARD_ERROR_WRONG_VALUE, ONLY,
             "Correct the note and then use 'only-replaced', or erase the whole note.",
             "a note's text cannot be erased without its suggestions");
       if (g_str_equal (type, SAFEGUARD_EVENT_TRANSFERRED) && is_same_field (name->text, "overlays"))
-        return reject_only (error, "the rules need the previous council's overlays");
+        return reject_chosen_fields (error, "the rules need the previous council's overlays");
     }
 
   return TRUE;
@@ -497,15 +507,19 @@ safeguard_erasure_apply (SafeguardAreaRecord *record,
   self.only = safeguard_node_get (safeguard_event_peek_payload (draft, NULL), ONLY);
   if (asks_for_replaced (&self, fields))
     return erase_replaced (&self, error) ? stored->pdata[stored->len - 1] : NULL;
-  if (self.only != NULL || is_given (&self, fields, ONLY) ? !check_only (&self, error)
-                                                          : !check_whole (&self, error))
+
+  gboolean has_chosen_fields = self.only != NULL || is_given (&self, fields, ONLY);
+  gboolean can_erase
+      = has_chosen_fields ? check_chosen_fields (&self, error) : check_whole (&self, error);
+
+  if (!can_erase)
     return NULL;
 
   g_autoptr (SafeguardAreaRecord) copy = copy_erased (&self);
 
   if (self.only != NULL && !can_evaluate (copy) && can_evaluate (record))
     {
-      reject_only (error, "the rules need the value of one of these fields");
+      reject_chosen_fields (error, "the rules need the value of one of these fields");
       return NULL;
     }
   take_events (record, copy);

@@ -76,6 +76,19 @@ index_moves (const Search *self)
   return moves;
 }
 
+static gboolean
+answers_no_or_unknown (const SafeguardNode *field)
+{
+  if (field->kind != SAFEGUARD_NODE_SCALAR)
+    return FALSE;
+
+  /* These identify an event or a child, even if the value looks like an answer. */
+  if (g_str_equal (field->key, SAFEGUARD_FIELD_CORRECTS) || g_str_equal (field->key, "child"))
+    return FALSE;
+
+  return safeguard_word_to_answer (field->text) == 0 || g_str_equal (field->text, "unknown");
+}
+
 static SafeguardEvent *
 copy_moved (SafeguardEvent *stored, const Move *move)
 {
@@ -85,10 +98,7 @@ copy_moved (SafeguardEvent *stored, const Move *move)
 
   if (move->drops_denials && g_str_equal (type, SAFEGUARD_EVENT_FACTS))
     SAFEGUARD_NODE_FOREACH (field, fields)
-      if (field->kind == SAFEGUARD_NODE_SCALAR
-          && !g_str_equal (field->key, SAFEGUARD_FIELD_CORRECTS)
-          && !g_str_equal (field->key, "child")
-          && (safeguard_word_to_answer (field->text) == 0 || g_str_equal (field->text, "unknown")))
+      if (answers_no_or_unknown (field))
         g_ptr_array_add (dropped, (gpointer)field->key);
   g_ptr_array_add (dropped, NULL);
 
@@ -317,6 +327,14 @@ count_early_danger (Search *self)
   try_moves (self, first);
 }
 
+/* In a result for now, this includes an event that is only ahead because its writer's clock is
+ * fast. */
+static gboolean
+counts_as_past (const Search *self, SafeguardEvent *event)
+{
+  return !is_future (self, event) || (self->evaluation.is_now && had_happened (event));
+}
+
 /* An answer whose date was still to come when a later report was entered cannot be about that
  * report, even after its date has passed. */
 static void
@@ -339,9 +357,9 @@ order_early_answers (Search *self)
 
       gint64 recorded = safeguard_event_peek_recorded (event);
       gint64 reported = report != NULL ? safeguard_event_peek_recorded (report) : G_MAXINT64;
+      gboolean is_dated_after_report = report != NULL && get_start (event) > reported;
 
-      if (report != NULL && get_start (event) > reported && is_answer (event)
-          && (!is_future (self, event) || (self->evaluation.is_now && had_happened (event))))
+      if (is_dated_after_report && is_answer (event) && counts_as_past (self, event))
         add_move (self, event, MIN (reported, get_start (report)), FALSE);
       if (recorded != G_MININT64 && recorded < reported && is_report (self, event))
         report = event;

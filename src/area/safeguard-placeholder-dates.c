@@ -43,15 +43,31 @@ safeguard_event_is_undated (SafeguardEvent *event)
 
 /* Dates are stored in ISO format, so few values need to be parsed. */
 static gboolean
+may_be_date_in_other_century (const char *text)
+{
+  if (!g_ascii_isdigit (*text))
+    return FALSE;
+
+  gboolean is_this_century = text[0] == '2' && text[1] == '0';
+
+  return !is_this_century && strcspn (text, "-") == 4 && text[4] == '-';
+}
+
+static gboolean
 has_placeholder (const SafeguardNode *field)
 {
   SafeguardMoment moment;
 
-  return field->kind == SAFEGUARD_NODE_SCALAR && g_ascii_isdigit (*field->text)
-         && (field->text[0] != '2' || field->text[1] != '0') && strcspn (field->text, "-") == 4
-         && field->text[4] == '-' && !g_str_has_prefix (field->key, "x-")
-         && safeguard_moment_parse (field->text, NULL, &moment, NULL)
-         && safeguard_day_is_placeholder (moment.day);
+  if (field->kind != SAFEGUARD_NODE_SCALAR || !may_be_date_in_other_century (field->text))
+    return FALSE;
+
+  /* An application's own fields are left as they are. */
+  if (g_str_has_prefix (field->key, "x-"))
+    return FALSE;
+  if (!safeguard_moment_parse (field->text, NULL, &moment, NULL))
+    return FALSE;
+
+  return safeguard_day_is_placeholder (moment.day);
 }
 
 /* Returns a copy of @event without such fields, or NULL if it has none. (transfer full) */
