@@ -18,7 +18,7 @@ struct _SafeguardOwnerReader
 {
   SafeguardPolicy *policy;
   const GPtrArray *events;
-  GHashTable *shared, *own; /* from a key of recall() to a SafeguardOwners */
+  GHashTable *shared, *own; /* from a key of read_owners_cached() to a SafeguardOwners */
   GHashTable *known;        /* see safeguard_owner_reader_add_known() */
   /* These are made from @events when they are first needed. */
   GHashTable *people; /* from a name in lower case to a GPtrArray of agencies, which may be NULL */
@@ -45,7 +45,7 @@ read_name (const Reading *self, const char *name)
 }
 
 static void
-add (const Reading *self, const SafeguardOrganisation *who)
+add_owner (const Reading *self, const SafeguardOrganisation *who)
 {
   if (g_hash_table_add (self->added, g_strjoin ("\n", who->is_general ? "general" : "named",
                                                 who->key, who->agency, NULL)))
@@ -71,11 +71,18 @@ is_exact (const SafeguardOrganisation *who)
 {
   if (who->has_title || who->is_only_place)
     return FALSE;
+  if (who->is_listed)
+    return TRUE;
 
-  return who->is_listed || (who->is_general && !who->is_inferred)
-         || ((who->council != NULL || who->force != NULL
-              || safeguard_organisation_is_kind (who, SAFEGUARD_ROLE_HEALTH))
-             && has_only_places (who));
+  /* A general name, such as "school", that was not inferred from only some of the words. */
+  if (who->is_general && !who->is_inferred)
+    return TRUE;
+
+  gboolean is_council_police_or_health
+      = who->council != NULL || who->force != NULL
+        || safeguard_organisation_is_kind (who, SAFEGUARD_ROLE_HEALTH);
+
+  return is_council_police_or_health && has_only_places (who);
 }
 
 /* Whether it is an agency, or works for one. "The executive" and "a practitioner" do neither. */
@@ -99,7 +106,7 @@ place (const Reading *self, const SafeguardOrganisation *who)
 {
   gboolean is_agency = has_agency (self, who);
 
-  add (self, who);
+  add_owner (self, who);
   /* This is many agencies, and not one of the partnership's groups. */
   if (g_strcmp0 (who->agency, "relevant-agencies") == 0)
     return FALSE;
@@ -149,7 +156,7 @@ place_name (const Reading *self, const char *name)
     return self->owners->has_post = TRUE;
   if (context != NULL && context->known != NULL && g_hash_table_contains (context->known, name))
     {
-      add (self, who);
+      add_owner (self, who);
       return TRUE;
     }
 
@@ -265,7 +272,7 @@ add_guesses (const Reading *self)
       {
         g_autoptr (SafeguardOrganisation) who = read_name (self, *name);
 
-        add (self, who);
+        add_owner (self, who);
       }
 
   return g_string_free (g_string_append (text, rest), FALSE);
@@ -314,7 +321,7 @@ tidy_spaces (const char *text)
 
 /* (transfer full) */
 static SafeguardOwners *
-work_out (Reading reading, const char *text)
+read_owners (Reading reading, const char *text)
 {
   SafeguardOwners *self = g_atomic_rc_box_new0 (SafeguardOwners);
   g_autoptr (GHashTable) added = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
@@ -433,7 +440,7 @@ has_names (SafeguardOwnerReader *self)
 }
 
 static const SafeguardOwners *
-recall (GHashTable *cache, Reading reading, const char *text)
+read_owners_cached (GHashTable *cache, Reading reading, const char *text)
 {
   /* A cached owner has a reference to its actors, so their address is not used again. */
   g_autofree char *key = g_strdup_printf (
@@ -442,7 +449,7 @@ recall (GHashTable *cache, Reading reading, const char *text)
   SafeguardOwners *owners = g_hash_table_lookup (cache, key);
 
   if (owners == NULL)
-    g_hash_table_insert (cache, g_steal_pointer (&key), owners = work_out (reading, text));
+    g_hash_table_insert (cache, g_steal_pointer (&key), owners = read_owners (reading, text));
 
   return owners;
 }
@@ -461,11 +468,11 @@ safeguard_owner_reader_read (SafeguardOwnerReader *self,
     self->own = safeguard_owner_cache_new ();
 
   const SafeguardOwners *plain
-      = recall (self->shared != NULL ? self->shared : self->own, reading, text);
+      = read_owners_cached (self->shared != NULL ? self->shared : self->own, reading, text);
 
   if (!(plain->has_unplaced || plain->has_post) || !has_names (self))
     return plain;
   reading.context = self;
 
-  return recall (self->own, reading, text);
+  return read_owners_cached (self->own, reading, text);
 }

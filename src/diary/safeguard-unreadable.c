@@ -9,6 +9,24 @@
 #include "safeguard-danger-limit-private.h"
 #include "safeguard-unparsed-words-private.h"
 
+/* Returns NULL unless the current scrap is the whole of a quoted value, because part of an id could
+ * be the id of another record. */
+static char *
+dup_whole_value (const SafeguardScraps *scraps)
+{
+  const char *start = scraps->place, *end = start + strlen (scraps->scrap);
+
+  if (scraps->is_key)
+    return NULL;
+
+  gboolean is_quoted = end < scraps->end && *end == '"' && start[-1] == '"';
+
+  if (!is_quoted || !g_utf8_validate (start, end - start, NULL))
+    return NULL;
+
+  return g_strndup (start, (gsize)(end - start));
+}
+
 /* In damaged text, only what comes before the events is known to be about the record itself. */
 static char *
 find_in_text (GBytes *bytes, const char *key)
@@ -22,15 +40,7 @@ find_in_text (GBytes *bytes, const char *key)
   while (safeguard_scraps_next (&scraps) && !g_str_equal (scraps.scrap, "events"))
     {
       if (is_next)
-        {
-          const char *end = scraps.place + strlen (scraps.scrap);
-
-          /* Part of an id could be the id of another record. */
-          return !scraps.is_key && end < scraps.end && *end == '"' && scraps.place[-1] == '"'
-                         && g_utf8_validate (scraps.place, end - scraps.place, NULL)
-                     ? g_strndup (scraps.place, (gsize)(end - scraps.place))
-                     : NULL;
-        }
+        return dup_whole_value (&scraps);
       is_next = scraps.is_key && g_str_equal (scraps.scrap, key);
     }
 
