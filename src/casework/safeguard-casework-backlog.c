@@ -109,7 +109,7 @@ safeguard_case_queue_summarise_task (SafeguardCaseQueue *self, const SafeguardCa
 }
 
 gboolean
-safeguard_casework_leaves_backlog (const SafeguardCasework *self, const SafeguardCaseQueue *queue)
+safeguard_casework_can_skip_queue (const SafeguardCasework *self, const SafeguardCaseQueue *queue)
 {
   return queue->tasks.length >= MIN_BACKLOG && !may_end_otherwise (self, queue)
          && find_extent (self, queue, queue->step->done_by) == FOR_NONE
