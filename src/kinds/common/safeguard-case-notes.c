@@ -349,10 +349,9 @@ add_reports (Notes *self, const Note *note)
                                                   : SAFEGUARD_SAYS_DOUBTED);
     }
 
-  SafeguardSays hint
-      = is_rejected (note, SAFEGUARD_FACT_ANY_SIGN) || (names_harm && is_all_rejected)
-            ? SAFEGUARD_SAYS_WITHDRAWN
-            : SAFEGUARD_SAYS_DOUBTED;
+  gboolean is_harm_rejected
+      = is_rejected (note, SAFEGUARD_FACT_ANY_SIGN) || (names_harm && is_all_rejected);
+  SafeguardSays hint = is_harm_rejected ? SAFEGUARD_SAYS_WITHDRAWN : SAFEGUARD_SAYS_DOUBTED;
 
   if (read->doubts_harm || read->hint >= SAFEGUARD_LEADS_TO_SIGN)
     add_report (self, note, SAFEGUARD_FACT_ANY_SIGN, hint);

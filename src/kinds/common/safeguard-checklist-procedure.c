@@ -492,12 +492,18 @@ find_state (const Walk *walk, const SafeguardActRule *act, const Step *step)
   if (walk->progress->outcome != NULL
       || (act->enters != SAFEGUARD_NO_STAGE && !is_on_route (walk, (guint)act->enters)))
     return SAFEGUARD_ITEM_STATE_NOT_NEEDED;
-  if (stages->len == 0
-      || (current != SAFEGUARD_NO_STAGE && safeguard_positions_contain (stages, (guint)current)))
-    return safeguard_progress_is_in_order (walk->progress, act, &missing)
-                   && !is_ruled_out (walk, act->when)
-               ? SAFEGUARD_ITEM_STATE_DUE
-               : SAFEGUARD_ITEM_STATE_LATER;
+
+  gboolean fits_current_stage
+      = stages->len == 0
+        || (current != SAFEGUARD_NO_STAGE && safeguard_positions_contain (stages, (guint)current));
+
+  if (fits_current_stage)
+    {
+      gboolean can_be_done_now = safeguard_progress_is_in_order (walk->progress, act, &missing)
+                                 && !is_ruled_out (walk, act->when);
+
+      return can_be_done_now ? SAFEGUARD_ITEM_STATE_DUE : SAFEGUARD_ITEM_STATE_LATER;
+    }
   for (guint i = 0; i < stages->len; i++)
     is_ahead = is_ahead || walk->ahead[g_array_index (stages, guint, i)];
 
@@ -531,9 +537,11 @@ settle_state (const Walk *walk,
       return parts->state;
     case SAFEGUARD_ITEM_STATE_DONE: /* another event met the timescale */
     case SAFEGUARD_ITEM_STATE_NOT_NEEDED:
-      return step->is_passed || (clock->rule->proposed && is_behind (walk, act))
-                 ? SAFEGUARD_ITEM_STATE_NOT_RECORDED
-                 : SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+      if (step->is_passed)
+        return SAFEGUARD_ITEM_STATE_NOT_RECORDED;
+      if (clock->rule->proposed && is_behind (walk, act))
+        return SAFEGUARD_ITEM_STATE_NOT_RECORDED;
+      return SAFEGUARD_ITEM_STATE_NOT_NEEDED;
     case SAFEGUARD_ITEM_STATE_DUE:
       /* A duty with a due date can outlast its stage. */
       return parts->due != 0 && !parts->suggested && own != SAFEGUARD_ITEM_STATE_LATER
@@ -601,6 +609,18 @@ add_act (const Walk *walk, guint position, const SafeguardStageRule *stage)
   add_item (&parts, walk->filter, walk->data, walk->out);
 }
 
+/* Whether @clock is a duty in @stage that no act's item shows. If @stage is NULL, any stage counts.
+ */
+static gboolean
+needs_own_item (const Walk *walk, const SafeguardStageRule *stage, SafeguardClock *clock)
+{
+  if (!is_running (clock))
+    return FALSE;
+  if (stage != NULL && !has_clock (stage, clock))
+    return FALSE;
+  return is_duty (clock) && find_act (walk, clock) == NULL;
+}
+
 /* @position is NO_STAGE for the steps that belong to no stage. */
 static void
 add_section (const Walk *walk, int position)
@@ -620,8 +640,12 @@ add_section (const Walk *walk, int position)
     {
       SafeguardClock *clock = walk->clocks->pdata[i];
 
-      if (is_running (clock) && (stage == NULL || has_clock (stage, clock)) && is_duty (clock)
-          && find_act (walk, clock) == NULL && g_hash_table_add (walk->listed, clock->rule->id))
+      if (!needs_own_item (walk, stage, clock))
+        continue;
+
+      gboolean is_newly_listed = g_hash_table_add (walk->listed, clock->rule->id);
+
+      if (is_newly_listed)
         safeguard_checklist_add_clock (walk->result, clock, stage != NULL ? stage->name : NULL,
                                        walk->filter, walk->data, walk->out);
     }

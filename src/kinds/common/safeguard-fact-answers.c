@@ -161,6 +161,8 @@ is_from_same_file (const Statement *answer, const Statement *report)
          && !safeguard_entry_is_dated_before (&answer->entry, &report->entry);
 }
 
+/* A reassuring answer expires when there is a report that it does not cover. Any report ends a "no"
+ * to a sign. Only a report of its own sign ends an outcome, such as "seen at hospital". */
 static gboolean
 has_expired (const SafeguardStatements *self, const Statement *answer)
 {
@@ -172,11 +174,13 @@ has_expired (const SafeguardStatements *self, const Statement *answer)
     {
       const Statement *report = self->reports->pdata[i];
 
-      if (safeguard_fact_entry_is_report (report)
-          && (!is_about_one_sign
-              || (report->says != SAFEGUARD_SAYS_DOUBTED
-                  && is_outcome (self, answer->fact, report->fact)))
-          && !covers (self, answer, &report->entry) && !is_from_same_file (answer, report))
+      if (!safeguard_fact_entry_is_report (report))
+        continue;
+      if (is_about_one_sign && report->says == SAFEGUARD_SAYS_DOUBTED)
+        continue;
+      if (is_about_one_sign && !is_outcome (self, answer->fact, report->fact))
+        continue;
+      if (!covers (self, answer, &report->entry) && !is_from_same_file (answer, report))
         return TRUE;
     }
 
