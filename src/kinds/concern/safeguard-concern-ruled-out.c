@@ -89,7 +89,7 @@ is_universal (const SafeguardConcernFile *file, const SafeguardWorry *worry)
          && !worry->details.is_unclear && !safeguard_worry_is (worry, SAFEGUARD_REPORT_UNCHECKED);
 }
 
-/* A task that can wait asks about needs, and not about danger. */
+/* See "No danger and no sign of harm" in doc/reference/case-details.md. */
 static gboolean
 is_completed_by (const SafeguardConcernFile *file,
                  const SafeguardCaseTask *task,
@@ -97,9 +97,15 @@ is_completed_by (const SafeguardConcernFile *file,
 {
   gboolean was_open = task->ended_by == NULL || task->ended_by->position > answer->position;
 
-  return was_open && !task->is_done && !task->is_dropped && task->reopened_by == NULL
-         && task->urgency >= SAFEGUARD_URGENCY_TODAY
-         && is_listed (file, "completes", task->step->rule.id);
+  if (!was_open || task->is_done || task->is_dropped)
+    return FALSE;
+  /* A reopened task stays until someone does it, or a decision names it. */
+  if (task->reopened_by != NULL)
+    return FALSE;
+  /* A task that can wait asks about needs, and not about danger. */
+  if (task->urgency < SAFEGUARD_URGENCY_TODAY)
+    return FALSE;
+  return is_listed (file, "completes", task->step->rule.id);
 }
 
 gboolean
