@@ -186,7 +186,10 @@ find_birth (const GArray *births, SafeguardDayNumber day)
     {
       guint middle = (low + high) / 2;
 
-      *(g_array_index (births, SafeguardBirth, middle).given <= day ? &low : &high) = middle;
+      if (g_array_index (births, SafeguardBirth, middle).given <= day)
+        low = middle;
+      else
+        high = middle;
     }
   return births->len > 0 ? g_array_index (births, SafeguardBirth, low).born : 0;
 }
@@ -224,12 +227,21 @@ safeguard_concern_find_age (SafeguardDayNumber day, gpointer file)
   SafeguardDayNumber born = find_birth (births, day);
   guint now[3], then[3];
 
-  /* A child whose age is given as 0 may have been born before that entry. */
-  if (born == 0 || born > day)
-    return born != 0 && g_array_index (births, SafeguardBirth, 0).given != 0 ? 0 : -1;
+  if (born == 0)
+    return -1;
+  if (born > day)
+    {
+      /* A child whose age is given as 0 may have been born before that entry. */
+      gboolean is_estimated_from_age = g_array_index (births, SafeguardBirth, 0).given != 0;
+
+      return is_estimated_from_age ? 0 : -1;
+    }
   safeguard_day_number_to_ymd (day, &now[0], &now[1], &now[2]);
   safeguard_day_number_to_ymd (born, &then[0], &then[1], &then[2]);
-  return (int)(now[0] - then[0]) - (now[1] * 32 + now[2] < then[1] * 32 + then[2]);
+
+  gboolean is_before_birthday = now[1] < then[1] || (now[1] == then[1] && now[2] < then[2]);
+
+  return (int)(now[0] - then[0]) - (is_before_birthday ? 1 : 0);
 }
 
 /* No birthday matters after 25. */

@@ -181,15 +181,32 @@ leave_out (Reader *self, const char *name, const char *value)
     entry->not_understood = g_steal_pointer (&field);
 }
 
+/* Returns FALSE if the answer is not understood. @text is NULL if it is not a single value. */
+static gboolean
+read_answer (Reader *self, SafeguardEvent *event, const char *field, const char *text)
+{
+  static const char *const read_elsewhere[] = {SAFEGUARD_FIELD_BIRTH,
+                                               SAFEGUARD_FIELD_EXPECTED_BIRTH,
+                                               SAFEGUARD_FIELD_AGAIN,
+                                               "indicators",
+                                               "topics",
+                                               NULL};
+  gboolean is_role
+      = g_str_equal (field, SAFEGUARD_FACT_REPORTER) || g_str_equal (field, SAFEGUARD_FIELD_KEEPER);
+
+  if (is_role)
+    return g_strcmp0 (text, UNKNOWN) == 0
+           || safeguard_concern_read_role (self->file, event, field) != NULL;
+  if (g_strv_contains (read_elsewhere, field))
+    return TRUE;
+  if (text == NULL)
+    return FALSE;
+  return set_value (self, field, text);
+}
+
 static void
 read_answers (Reader *self, SafeguardEvent *event)
 {
-  static const char *const others[] = {SAFEGUARD_FIELD_BIRTH,
-                                       SAFEGUARD_FIELD_EXPECTED_BIRTH,
-                                       SAFEGUARD_FIELD_AGAIN,
-                                       "indicators",
-                                       "topics",
-                                       NULL};
   gboolean is_empty = safeguard_event_is_of_type (event, SAFEGUARD_EVENT_FACTS)
                       && self->rules == self->file->thresholds;
 
@@ -202,12 +219,10 @@ read_answers (Reader *self, SafeguardEvent *event)
           || safeguard_value_is_empty (value))
         continue;
       is_empty = FALSE;
-      if (g_str_equal (value->key, SAFEGUARD_FACT_REPORTER)
-                  || g_str_equal (value->key, SAFEGUARD_FIELD_KEEPER)
-              ? g_strcmp0 (text, UNKNOWN) != 0
-                    && safeguard_concern_read_role (self->file, event, value->key) == NULL
-              : !g_strv_contains (others, value->key)
-                    && (text == NULL || !set_value (self, value->key, text)))
+
+      gboolean is_understood = read_answer (self, event, value->key, text);
+
+      if (!is_understood)
         leave_out (self, value->key, text);
     }
   if (is_empty)

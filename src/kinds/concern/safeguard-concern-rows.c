@@ -27,7 +27,7 @@ row_at (const Writer *self, guint i)
 }
 
 static gboolean
-says (const SafeguardCaseEntry *entry, const char *field, int answer)
+has_answer (const SafeguardCaseEntry *entry, const char *field, int answer)
 {
   const char *text = safeguard_case_entry_get_field (entry, field);
 
@@ -41,7 +41,7 @@ add_row (Writer *self, SafeguardCaseKind kind, const SafeguardCaseEntry *entry)
   SafeguardCaseRow row
       = {.episode = referral != NULL && kind <= SAFEGUARD_CASE_PLAN ? referral->number : 0,
          .kind = (guint8)kind,
-         .says = says (entry, "latest", TRUE) ? SAFEGUARD_CASE_LATEST : 0,
+         .says = has_answer (entry, "latest", TRUE) ? SAFEGUARD_CASE_LATEST : 0,
          .from = entry->at.day};
 
   g_array_append_val (self->rows, row);
@@ -149,6 +149,35 @@ complete_assessment (Writer *self, const SafeguardCaseEntry *entry)
     row->to = entry->at.day;
 }
 
+/* An initial conference with no enquiry to finish counts as one for a child who has moved in. */
+static void
+add_conference (Writer *self, const SafeguardCaseEntry *entry)
+{
+  SafeguardCaseRow *enquiry = finish (self, SAFEGUARD_CASE_ENQUIRY, entry);
+
+  if (enquiry != NULL)
+    enquiry->to = entry->at.day;
+  else
+    add_row (self, SAFEGUARD_CASE_MOVED_IN, entry);
+}
+
+static void
+finish_without_conference (Writer *self, const SafeguardCaseEntry *entry)
+{
+  SafeguardCaseRow *enquiry = finish (self, SAFEGUARD_CASE_ENQUIRY, entry);
+
+  if (enquiry != NULL)
+    enquiry->says |= SAFEGUARD_CASE_NOT_REQUIRED;
+}
+
+static gboolean
+was_already_on_plan (const SafeguardStrand *plan, const SafeguardCaseEntry *entry)
+{
+  if (plan == NULL || plan->entry == entry)
+    return FALSE;
+  return plan->to == 0 || plan->to >= entry->at.day;
+}
+
 static void
 add_entry (Writer *self, const SafeguardCaseEntry *entry)
 {
@@ -156,30 +185,24 @@ add_entry (Writer *self, const SafeguardCaseEntry *entry)
                         *plan = self->latest[SAFEGUARD_STRAND_PLAN];
   const SafeguardStrand *referral = self->latest[SAFEGUARD_STRAND_REFERRAL];
   SafeguardStep step = safeguard_case_entry_get_step (entry);
-  SafeguardCaseRow *row;
 
   /* An assessment that is imported during a plan opens no referral. */
   if (g_strcmp0 (safeguard_case_entry_get_field (entry, "stage"), "assessment") == 0
       && (referral == NULL || referral->entry != entry))
     step = SAFEGUARD_STEP_ASSESSMENT_STARTED;
   if (step == SAFEGUARD_STEP_SOME_CONFERENCE)
-    step = plan != NULL && plan->entry != entry && (plan->to == 0 || plan->to >= entry->at.day)
-               ? SAFEGUARD_STEP_PLAN_REVIEW
-               : SAFEGUARD_STEP_CONFERENCE;
+    step = was_already_on_plan (plan, entry) ? SAFEGUARD_STEP_PLAN_REVIEW
+                                             : SAFEGUARD_STEP_CONFERENCE;
   if (enquiry != NULL && enquiry->entry == entry)
     start (self, SAFEGUARD_CASE_ENQUIRY, entry, enquiry);
   else if (step == SAFEGUARD_STEP_ENQUIRY && entry->strand != NULL
-           && !says (entry, "enquiry", FALSE)
+           && !has_answer (entry, "enquiry", FALSE)
            && find_unfinished (self, SAFEGUARD_CASE_ENQUIRY, entry) < 0)
     start (self, SAFEGUARD_CASE_ENQUIRY, entry, NULL);
-  else if (step == SAFEGUARD_STEP_CONFERENCE
-           && (row = finish (self, SAFEGUARD_CASE_ENQUIRY, entry)) != NULL)
-    row->to = entry->at.day;
   else if (step == SAFEGUARD_STEP_CONFERENCE)
-    add_row (self, SAFEGUARD_CASE_MOVED_IN, entry);
-  else if (step == SAFEGUARD_STEP_CONFERENCE_NOT_REQUIRED
-           && (row = finish (self, SAFEGUARD_CASE_ENQUIRY, entry)) != NULL)
-    row->says |= SAFEGUARD_CASE_NOT_REQUIRED;
+    add_conference (self, entry);
+  else if (step == SAFEGUARD_STEP_CONFERENCE_NOT_REQUIRED)
+    finish_without_conference (self, entry);
   else if (step == SAFEGUARD_STEP_ASSESSMENT_STARTED
            && (entry->strand != NULL
                || find_unfinished (self, SAFEGUARD_CASE_ASSESSMENT, entry) < 0))

@@ -32,7 +32,11 @@ has_reached (SafeguardDayNumber born, guint age, const SafeguardCaseEntry *entry
 static const SafeguardCaseEntry *
 choose_earlier (const SafeguardCaseEntry *one, const SafeguardCaseEntry *other)
 {
-  return one == NULL || (other != NULL && other->at.day < one->at.day) ? other : one;
+  if (one == NULL)
+    return other;
+  if (other == NULL)
+    return one;
+  return other->at.day < one->at.day ? other : one;
 }
 
 /* Whether @entry gives "yes" or a date for one of @fields. */
