@@ -86,12 +86,12 @@ safeguard_concern_say_awaited (SafeguardConcernItems *self,
                                gboolean is_for_report)
 {
   const SafeguardCasework *casework = self->file->casework;
-  /* Someone who reads that they are waiting may think that the referral has been made. */
-  const char *start
+  gboolean is_with_social_care
       = safeguard_casework_is (casework, SAFEGUARD_TERM_REFERRED)
-                || (!is_for_report && safeguard_casework_is (casework, SAFEGUARD_TERM_HELD))
-            ? "Waiting for children's social care: "
-            : "For children's social care, once you tell them: ";
+        || (!is_for_report && safeguard_casework_is (casework, SAFEGUARD_TERM_HELD));
+  /* Someone who reads that they are waiting may think that the referral has been made. */
+  const char *start = is_with_social_care ? "Waiting for children's social care: "
+                                          : "For children's social care, once you tell them: ";
 
   return safeguard_concern_items_keep (self, g_strconcat (start, step, NULL));
 }
