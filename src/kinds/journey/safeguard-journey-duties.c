@@ -7,7 +7,8 @@
 typedef struct
 {
   const SafeguardStrands *strands;
-  gboolean has_time, is_partial;
+  gboolean has_time;
+  gboolean is_partial; /* the record covers only some kinds of work */
   GArray *duties;
 } Lister;
 
@@ -23,16 +24,26 @@ is_conference (const SafeguardCaseTask *task)
   return safeguard_case_limit_find (task->step->rule.id) == SAFEGUARD_CASE_LIMIT_CONFERENCE;
 }
 
+/* Whether the date for a conference has passed, and the record does not say if one was needed. */
+static gboolean
+may_have_missed_conference (const Lister *self, const SafeguardCaseTask *task, gboolean is_missed)
+{
+  if (!self->has_time || self->is_partial)
+    return FALSE;
+  if (is_missed)
+    return is_conference (task);
+
+  gboolean is_overdue
+      = task->ended_by == NULL && task->clock->state == SAFEGUARD_CLOCK_STATE_OVERDUE;
+
+  return is_overdue && is_conference (task)
+         && safeguard_casework_find_open (self->strands->casework, "section-47-enquiry") == NULL;
+}
+
 static const char *
 find_question (const Lister *self, const SafeguardCaseTask *task, gboolean is_missed)
 {
-  gboolean is_late
-      = is_missed
-        || (task->ended_by == NULL && task->clock->state == SAFEGUARD_CLOCK_STATE_OVERDUE);
-
-  if (self->has_time && !self->is_partial && is_late && is_conference (task)
-      && (is_missed
-          || safeguard_casework_find_open (self->strands->casework, "section-47-enquiry") == NULL))
+  if (may_have_missed_conference (self, task, is_missed))
     return "conference-not-known";
   if (task->ended_by == NULL && g_str_equal (task->step->rule.id, SAFEGUARD_TIMESCALE_MOVED_IN)
       && safeguard_strands_find_open (self->strands, SAFEGUARD_STRAND_PLAN) == NULL)
@@ -65,11 +76,12 @@ add_task (Lister *self, const SafeguardCaseTask *task)
   gboolean is_missed = is_undone && task->is_dropped && !task->step->is_implied
                        && clock->state == SAFEGUARD_CLOCK_STATE_OVERDUE
                        && clock->dates.due.day < task->ended_by->at.day;
+  gboolean was_probably_done = is_unsure || task->step->is_implied;
+  gboolean was_replaced = !task->is_dropped && !is_expiry;
 
-  /* Something else took its place, or it was probably done without being recorded. */
-  if (is_undone
-      && (is_unsure || task->step->is_implied
-          || !(task->is_dropped || is_expiry || self->is_partial)))
+  if (is_undone && was_probably_done)
+    return;
+  if (is_undone && was_replaced && !self->is_partial)
     return;
 
   SafeguardJourneyDuty duty
@@ -78,12 +90,15 @@ add_task (Lister *self, const SafeguardCaseTask *task)
          .is_next = task->ended_by == NULL && !is_expiry && !is_unsure};
   gboolean has_namesake
       = duty.strand != NULL && self->strands->latest[duty.strand->kind]->number > 1;
+  gboolean can_be_late = self->has_time && !is_undone;
 
   duty.missed = is_missed && duty.question == NULL;
-  duty.clock = self->has_time && !is_undone && !has_namesake
-                   ? g_object_ref (task->clock)
-                   : safeguard_casework_make_clock (self->strands->casework, task,
-                                                    self->has_time && !is_undone && !is_unsure);
+  /* The concern's own clock is shared, unless it needs another state or name. */
+  if (can_be_late && !has_namesake)
+    duty.clock = g_object_ref (task->clock);
+  else
+    duty.clock
+        = safeguard_casework_make_clock (self->strands->casework, task, can_be_late && !is_unsure);
   if (is_undone)
     duty.clock->state = SAFEGUARD_CLOCK_STATE_NOT_APPLICABLE;
   if (has_namesake)

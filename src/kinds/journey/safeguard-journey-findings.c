@@ -8,13 +8,13 @@
 #define MAX_NAMED 3
 
 static void
-add_clock_findings (const char *code, const SafeguardJourneyDuty *owed, GPtrArray *out)
+add_clock_findings (const char *code, const SafeguardJourneyDuty *duty, GPtrArray *out)
 {
-  g_autoptr (GListModel) citations = safeguard_clock_get_citations (owed->clock);
-  g_autofree char *due = safeguard_day_number_to_text (owed->clock->dates.due.day);
+  g_autoptr (GListModel) citations = safeguard_clock_get_citations (duty->clock);
+  g_autofree char *due = safeguard_day_number_to_text (duty->clock->dates.due.day);
 
   g_ptr_array_add (out, safeguard_finding_new (code, citations, NULL, "name",
-                                               safeguard_clock_get_name (owed->clock), "due", due,
+                                               safeguard_clock_get_name (duty->clock), "due", due,
                                                (char *)NULL));
 }
 
@@ -50,15 +50,16 @@ add_level (const SafeguardJourneyRuling *self)
 }
 
 static void
-add_duty (const SafeguardJourneyDuty *owed, GPtrArray *out)
+add_duty (const SafeguardJourneyDuty *duty, GPtrArray *out)
 {
-  const SafeguardClock *clock = owed->clock;
+  const SafeguardClock *clock = duty->clock;
   g_autoptr (GError) error = NULL;
   g_autoptr (SafeguardClock) again
       = clock->unreckoned
             ? safeguard_clock_new (clock->circumstances, clock->rule, clock->rule, &error)
             : NULL;
   SafeguardIssue *issue = safeguard_error_peek_issue (error);
+  gboolean has_due_date = clock->dates.due.day != 0;
 
   if (error != NULL)
     g_ptr_array_add (out, safeguard_finding_new ("clock-not-worked-out", NULL, NULL, "clock",
@@ -66,8 +67,10 @@ add_duty (const SafeguardJourneyDuty *owed, GPtrArray *out)
                                                  issue != NULL ? safeguard_issue_get_message (issue)
                                                                : error->message,
                                                  (char *)NULL));
-  else if (clock->dates.due.day != 0 && (owed->missed || owed->question != NULL))
-    add_clock_findings (owed->missed ? "step-missed" : owed->question, owed, out);
+  else if (has_due_date && duty->missed)
+    add_clock_findings ("step-missed", duty, out);
+  else if (has_due_date && duty->question != NULL)
+    add_clock_findings (duty->question, duty, out);
 }
 
 /* Points out the late visits in this placement that would be in time if it were long-term. */
@@ -194,6 +197,19 @@ add_entry (const char *code,
                                   strand != NULL ? strand->label : NULL, (char *)NULL));
 }
 
+static gboolean
+ends_without_naming (const SafeguardCaseEntry *entry, const SafeguardStrand *referral)
+{
+  return entry->strand == NULL && referral != NULL && referral->ended_by == entry;
+}
+
+static gboolean
+is_open_after (const SafeguardStrand *referral, guint position)
+{
+  return referral != NULL && (referral->to == 0 || referral->ended_by->position > position);
+}
+
+/* Reports each entry whose meaning or episode had to be guessed, or whose beginning is missing. */
 static void
 add_entries (const SafeguardStrands *strands, GPtrArray *out)
 {
@@ -220,9 +236,8 @@ add_entries (const SafeguardStrands *strands, GPtrArray *out)
                        ? SAFEGUARD_EVENT_MOVED_IN
                        : SAFEGUARD_EVENT_MOVED_OUT,
                    entry, NULL, out);
-      else if (step == SAFEGUARD_STEP_NO_FURTHER_ACTION && entry->strand == NULL && referral != NULL
-               && referral->ended_by == entry && previous != NULL
-               && (previous->to == 0 || previous->ended_by->position > i))
+      else if (step == SAFEGUARD_STEP_NO_FURTHER_ACTION && ends_without_naming (entry, referral)
+               && is_open_after (previous, i))
         add_entry ("strand-guessed", entry->rule->rule.id, entry, referral, out);
       else if (lacks_beginning (entry, latest))
         add_entry ("step-without-beginning", entry->rule->rule.id, entry, NULL, out);

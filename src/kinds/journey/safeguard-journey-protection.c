@@ -46,17 +46,24 @@ find_undated_extension (const SafeguardStrand *order, const GPtrArray *entries)
   return NULL;
 }
 
+/* An order counts until it ends. After that, whichever began later counts. Either may be NULL. */
+static const SafeguardStrand *
+choose_protection (const SafeguardStrand *police, const SafeguardStrand *order)
+{
+  if (order == NULL)
+    return police;
+  if (police == NULL || order->to == 0)
+    return order;
+  return order->entry->position > police->entry->position ? order : police;
+}
+
 SafeguardProtection
 safeguard_journey_find_protection (const SafeguardStrands *strands, const GArray *owed)
 {
   const SafeguardStrand *police = strands->latest[SAFEGUARD_STRAND_POLICE_PROTECTION],
                         *order = strands->latest[SAFEGUARD_STRAND_PROTECTION_ORDER];
-  SafeguardProtection self = {order != NULL
-                                      && (police == NULL || order->to == 0
-                                          || order->entry->position > police->entry->position)
-                                  ? order
-                                  : police,
-                              NULL, SAFEGUARD_MOMENT_NONE, FALSE};
+  SafeguardProtection self
+      = {choose_protection (police, order), NULL, SAFEGUARD_MOMENT_NONE, FALSE};
 
   if (self.strand == NULL)
     return self;
@@ -94,7 +101,7 @@ ends_at_unknown_hour (const SafeguardProtection *self)
 
 /* "Sun 27 Dec 2026 02:00"; (transfer full) */
 static char *
-say_end (const SafeguardProtection *self)
+describe_end (const SafeguardProtection *self)
 {
   SafeguardMoment end = self->ended.day != 0 ? self->ended : find_latest_end (self->clock);
   g_autofree char *when = safeguard_moment_to_text (&end);
@@ -118,11 +125,18 @@ safeguard_protection_add_findings (const SafeguardProtection *self,
   g_autoptr (GListModel) citations = NULL;
   g_autofree char *when = NULL;
 
-  if (strand == NULL || (lasts && (self->clock == NULL || self->clock->dates.due.day == 0))
-      || (!lasts && !self->lost))
+  if (strand == NULL)
+    return;
+
+  gboolean has_expiry = self->clock != NULL && self->clock->dates.due.day != 0;
+
+  if (lasts && !has_expiry)
+    return;
+  /* Once it is over, the only question is where the child is. */
+  if (!lasts && !self->lost)
     return;
   citations = self->clock != NULL ? safeguard_clock_get_citations (self->clock) : NULL;
-  when = say_end (self);
+  when = describe_end (self);
   g_ptr_array_add (
       out, safeguard_finding_new (
                self->lost                                           ? "whereabouts-not-known"

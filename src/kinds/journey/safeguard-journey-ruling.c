@@ -47,7 +47,7 @@ safeguard_journey_ruling_finalize (GObject *object)
 }
 
 static const SafeguardJourneyDuty *
-owed_at (const SafeguardJourneyRuling *self, guint i)
+duty_at (const SafeguardJourneyRuling *self, guint i)
 {
   return &g_array_index (self->owed, SafeguardJourneyDuty, i);
 }
@@ -58,14 +58,14 @@ safeguard_journey_ruling_add_clocks (SafeguardRuling *ruling, GPtrArray *out)
   const SafeguardJourneyRuling *self = SAFEGUARD_JOURNEY_RULING (ruling);
 
   for (guint i = 0; i < self->owed->len; i++)
-    if (owed_at (self, i)->place >= 0)
-      g_ptr_array_add (out, g_object_ref (owed_at (self, i)->clock));
+    if (duty_at (self, i)->place >= 0)
+      g_ptr_array_add (out, g_object_ref (duty_at (self, i)->clock));
 }
 
 static gboolean
-has_timescale (const SafeguardJourneyDuty *owed, const char *timescale)
+has_timescale (const SafeguardJourneyDuty *duty, const char *timescale)
 {
-  return strcmp (owed->clock->rule->id, timescale) == 0;
+  return strcmp (duty->clock->rule->id, timescale) == 0;
 }
 
 static SafeguardJourneyEpisode *
@@ -112,29 +112,29 @@ safeguard_journey_ruling_write_summary (SafeguardRuling *ruling, SafeguardSummar
 /* --- outstanding and late duties */
 
 static gboolean
-is_immediate (const SafeguardJourneyDuty *owed)
+is_immediate (const SafeguardJourneyDuty *duty)
 {
-  return has_timescale (owed, "strategy-discussion")
-         || has_timescale (owed, SAFEGUARD_TIMESCALE_PROTECTED);
+  return has_timescale (duty, "strategy-discussion")
+         || has_timescale (duty, SAFEGUARD_TIMESCALE_PROTECTED);
 }
 
 /* Lower ranks come first. A strategy discussion leads if harm is suspected, and enquiries lead
  * during emergency protection. Then come safety duties with no fixed limit, then dated duties in
  * order, and lastly undated ones. */
 static int
-rank (const SafeguardJourneyRuling *self, const SafeguardJourneyDuty *owed)
+rank (const SafeguardJourneyRuling *self, const SafeguardJourneyDuty *duty)
 {
   gboolean lasts = self->protection.strand != NULL && self->protection.ended.day == 0;
 
-  if (is_immediate (owed))
+  if (is_immediate (duty))
     return 0;
-  if (lasts && has_timescale (owed, "section-47-enquiry"))
+  if (lasts && has_timescale (duty, "section-47-enquiry"))
     return 1;
 
-  if (safeguard_limit_is_now (owed->clock))
+  if (safeguard_limit_is_now (duty->clock))
     return 2;
 
-  return owed->clock->dates.due.day != 0 ? 3 : 4;
+  return duty->clock->dates.due.day != 0 ? 3 : 4;
 }
 
 /* Duties with the same due date keep the policy's order. */
@@ -174,26 +174,26 @@ compare_next (gconstpointer a, gconstpointer b, gpointer data)
 }
 
 static gboolean
-is_next (const SafeguardJourneyDuty *owed)
+is_next (const SafeguardJourneyDuty *duty)
 {
-  return owed->is_next;
+  return duty->is_next;
 }
 
 static gboolean
-was_late (const SafeguardJourneyDuty *owed)
+was_late (const SafeguardJourneyDuty *duty)
 {
-  return owed->missed || owed->clock->state == SAFEGUARD_CLOCK_STATE_MET_LATE;
+  return duty->missed || duty->clock->state == SAFEGUARD_CLOCK_STATE_MET_LATE;
 }
 
 /* Borrowed, of SafeguardJourneyDuty. (transfer container) */
 static GPtrArray *
-pick (const SafeguardJourneyRuling *self, gboolean (*wanted) (const SafeguardJourneyDuty *owed))
+pick (const SafeguardJourneyRuling *self, gboolean (*wanted) (const SafeguardJourneyDuty *duty))
 {
   GPtrArray *picked = g_ptr_array_new ();
 
   for (guint i = 0; i < self->owed->len; i++)
-    if (wanted (owed_at (self, i)))
-      g_ptr_array_add (picked, (gpointer)owed_at (self, i));
+    if (wanted (duty_at (self, i)))
+      g_ptr_array_add (picked, (gpointer)duty_at (self, i));
 
   return picked;
 }
@@ -226,15 +226,15 @@ list_clocks (GPtrArray *picked)
 /* --- the result */
 
 static void
-write_owed (const SafeguardJourneyDuty *owed, SafeguardJson *builder)
+write_duty (const SafeguardJourneyDuty *duty, SafeguardJson *builder)
 {
-  SafeguardClock *clock = owed->clock;
-  const SafeguardStrand *strand = owed->strand;
+  SafeguardClock *clock = duty->clock;
+  const SafeguardStrand *strand = duty->strand;
   int late = safeguard_clock_count_days_late (clock);
 
   safeguard_json_begin_object (builder);
-  if (owed->place >= 0)
-    safeguard_json_add_integer (builder, "clock", owed->place);
+  if (duty->place >= 0)
+    safeguard_json_add_integer (builder, "clock", duty->place);
   safeguard_json_add_text (builder, "id", clock->rule->id);
   safeguard_json_add_text (builder, "name", safeguard_clock_get_name (clock));
   safeguard_json_add_text (builder, "strand", strand != NULL ? strand->label : NULL);
@@ -254,15 +254,15 @@ write_list (const char *name, GPtrArray *picked, SafeguardJson *builder)
 {
   safeguard_json_begin_list (builder, name);
   for (guint i = 0; i < picked->len; i++)
-    write_owed (g_ptr_array_index (picked, i), builder);
+    write_duty (g_ptr_array_index (picked, i), builder);
   safeguard_json_end_array (builder);
   g_ptr_array_unref (picked);
 }
 
 static gboolean
-is_unknown (const SafeguardJourneyDuty *owed)
+is_unknown (const SafeguardJourneyDuty *duty)
 {
-  return owed->question != NULL;
+  return duty->question != NULL;
 }
 
 /* Writes the immediate advice for the first duty, which depends on the time of the result. */
@@ -341,10 +341,15 @@ safeguard_journey_ruling_init (SafeguardJourneyRuling *self)
 {
 }
 
+/* Either may be 0, for no date. */
 static SafeguardDayNumber
 find_earlier (SafeguardDayNumber a, SafeguardDayNumber b)
 {
-  return a == 0 || (b != 0 && b < a) ? b : a;
+  if (a == 0)
+    return b;
+  if (b == 0)
+    return a;
+  return MIN (a, b);
 }
 
 /* The date of the first harm that nobody has investigated, or 0. */
@@ -354,8 +359,8 @@ find_unanswered (const SafeguardJourneyRuling *self, SafeguardDayNumber since)
   if (self->protection.lost)
     since = find_earlier (since, self->protection.ended.day);
   for (guint i = 0; i < self->owed->len; i++)
-    if (is_immediate (owed_at (self, i)) && is_next (owed_at (self, i)))
-      since = find_earlier (since, owed_at (self, i)->clock->started.day);
+    if (is_immediate (duty_at (self, i)) && is_next (duty_at (self, i)))
+      since = find_earlier (since, duty_at (self, i)->clock->started.day);
 
   return since;
 }
