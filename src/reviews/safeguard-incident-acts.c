@@ -182,25 +182,41 @@ safeguard_adult_rule_free (SafeguardAdultRule *self)
   g_free (self);
 }
 
-gboolean
-safeguard_adult_rule_excludes (const SafeguardAdultRule *self,
-                               const char *id,
-                               const SafeguardFacts *facts)
+/* A person whose age is not known is treated as a child. */
+static gboolean
+is_adult (const SafeguardAdultRule *self, const SafeguardFacts *facts)
 {
   const SafeguardVocabulary *vocabulary = safeguard_facts_get_vocabulary (facts);
   int fact = safeguard_vocabulary_find (vocabulary, "age");
   gint64 age;
 
   /* A local pack may define the age as a choice of bands. */
-  if (self == NULL || fact == SAFEGUARD_NO_FACT
-      || safeguard_vocabulary_get_fact (vocabulary, (guint)fact)->type != SAFEGUARD_FACT_NUMBER
-      || !safeguard_facts_get_value (facts, (guint)fact, &age) || age < self->from_age
-      || has_all (facts, self->unless_all))
+  if (fact == SAFEGUARD_NO_FACT
+      || safeguard_vocabulary_get_fact (vocabulary, (guint)fact)->type != SAFEGUARD_FACT_NUMBER)
+    return FALSE;
+  if (!safeguard_facts_get_value (facts, (guint)fact, &age))
     return FALSE;
 
-  return id == NULL || g_strv_contains ((const char *const *)self->excludes, id)
-         || (self->only_with_risk != NULL && g_strv_contains (self->only_with_risk, id)
-             && !has_any (facts, self->risks));
+  return age >= self->from_age;
+}
+
+gboolean
+safeguard_adult_rule_excludes (const SafeguardAdultRule *self,
+                               const char *id,
+                               const SafeguardFacts *facts)
+{
+  if (self == NULL || !is_adult (self, facts))
+    return FALSE;
+  /* For example, the harm may have happened in childhood. */
+  if (has_all (facts, self->unless_all))
+    return FALSE;
+  if (id == NULL || g_strv_contains ((const char *const *)self->excludes, id))
+    return TRUE;
+
+  gboolean needs_risk_to_children
+      = self->only_with_risk != NULL && g_strv_contains (self->only_with_risk, id);
+
+  return needs_risk_to_children && !has_any (facts, self->risks);
 }
 
 /* The action applies if `when` is known to be true. Its exception must be known to be true too, and

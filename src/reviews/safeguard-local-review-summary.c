@@ -151,10 +151,12 @@ gboolean
 safeguard_review_ruling_doubts_reviewer (SafeguardReviewRuling *self)
 {
   const SafeguardLocalReview *local = self->local;
+  gboolean has_reviewer = local != NULL && (local->appointed != 0 || local->checked != 0);
 
-  return local != NULL && (local->appointed != 0 || local->checked != 0)
-         && safeguard_local_review_is_independent (local) != SAFEGUARD_ANSWER_YES
-         && safeguard_review_ruling_is_under_way (self)
+  if (!has_reviewer || safeguard_local_review_is_independent (local) == SAFEGUARD_ANSWER_YES)
+    return FALSE;
+
+  return safeguard_review_ruling_is_under_way (self)
          && SAFEGUARD_PROCEEDING_RULING (self)->progress->outcome == NULL;
 }
 

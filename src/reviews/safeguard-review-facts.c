@@ -96,6 +96,26 @@ safeguard_review_ruling_count (SafeguardReviewRuling *self, const char *id)
   return act != SAFEGUARD_NO_ACT ? ruling->progress->counts[act] : 0;
 }
 
+/* Whether a step that follows the act @notified is recorded, other than a decision against a
+ * review. */
+static gboolean
+has_work_after_notification (const SafeguardProceedingRuling *ruling, guint notified)
+{
+  for (guint i = 0; i < ruling->progress->n_acts; i++)
+    {
+      if (ruling->progress->counts[i] == 0)
+        continue;
+
+      const SafeguardActRule *act = safeguard_procedure_get_act (ruling->procedure, i);
+
+      if (!g_str_equal (act->id, "no-review-decided")
+          && safeguard_positions_contain (act->after, notified))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 /* People can notify an incident whatever its recorded facts are, and then a review follows. */
 static gboolean
 is_going_ahead (SafeguardReviewRuling *self, SafeguardIncidentRuling *incident)
@@ -104,22 +124,22 @@ is_going_ahead (SafeguardReviewRuling *self, SafeguardIncidentRuling *incident)
   int notified = safeguard_procedure_find_act (ruling->procedure, NOTIFIED, NULL);
 
   if (safeguard_review_ruling_count (self, "criteria-met") > 0
-      || safeguard_review_ruling_count (self, NOTIFIED) > 0
-      || (notified == SAFEGUARD_NO_ACT
-          && (ruling->progress->visits->len > 1 || ruling->progress->stage > 0
-              || (safeguard_review_ruling_count (self, "ofsted-told") > 0
-                  && !is_only_notifiable (incident))))
-      || (self->view != NULL && safeguard_ruling_get_answer (self->view) == SAFEGUARD_ANSWER_YES))
+      || safeguard_review_ruling_count (self, NOTIFIED) > 0)
     return TRUE;
-  for (guint i = 0; notified != SAFEGUARD_NO_ACT && i < ruling->progress->n_acts; i++)
-    if (ruling->progress->counts[i] > 0
-        && !g_str_equal (safeguard_procedure_get_act (ruling->procedure, i)->id,
-                         "no-review-decided")
-        && safeguard_positions_contain (safeguard_procedure_get_act (ruling->procedure, i)->after,
-                                        (guint)notified))
-      return TRUE;
+  /* The partners voted to notify. */
+  if (self->view != NULL && safeguard_ruling_get_answer (self->view) == SAFEGUARD_ANSWER_YES)
+    return TRUE;
+  if (notified != SAFEGUARD_NO_ACT)
+    return has_work_after_notification (ruling, (guint)notified);
 
-  return FALSE;
+  /* The rules before June 2018 have no notification to the national panel. */
+  gboolean has_left_first_stage = ruling->progress->visits->len > 1 || ruling->progress->stage > 0;
+
+  if (has_left_first_stage)
+    return TRUE;
+
+  /* Ofsted was also notified of incidents that did not call for a serious case review. */
+  return safeguard_review_ruling_count (self, "ofsted-told") > 0 && !is_only_notifiable (incident);
 }
 
 gboolean

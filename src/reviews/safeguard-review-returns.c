@@ -170,7 +170,15 @@ compare_missing (gconstpointer a, gconstpointer b)
   const Missing *one = a, *other = b;
 
   if (one->date.day != other->date.day)
-    return other->date.day == 0 || (one->date.day != 0 && one->date.day < other->date.day) ? -1 : 1;
+    {
+      /* A return with no date comes last. */
+      if (one->date.day == 0)
+        return 1;
+      if (other->date.day == 0)
+        return -1;
+
+      return one->date.day < other->date.day ? -1 : 1;
+    }
   if (one->date.is_suggested != other->date.is_suggested)
     return one->date.is_suggested ? 1 : -1;
 

@@ -28,8 +28,22 @@ repeats_duty (SafeguardClock *suggestion, SafeguardClock *binding)
                           (const char *const *)binding->rule->met_by);
 }
 
-/* The open steps, earliest first. A suggestion after the binding date of @binding would mislead.
- * (transfer container) */
+/* Whether @clock is an open duty in one of the stages, or a suggestion that leads up to @binding.
+ */
+static gboolean
+is_open_step (SafeguardClock *clock, SafeguardClock *binding)
+{
+  if (!safeguard_clock_is_open_suggestion (clock))
+    return safeguard_summary_is_owed (clock)
+           && safeguard_timescale_rule_tell (clock->rule, "stage") != NULL;
+  if (binding == NULL)
+    return TRUE;
+
+  /* A suggestion after the binding date would mislead. */
+  return clock->dates.due.day <= binding->dates.due.day && !repeats_duty (clock, binding);
+}
+
+/* The open steps, earliest first. (transfer container) */
 static GPtrArray *
 list_steps (const GPtrArray *clocks, SafeguardClock *binding)
 {
@@ -39,12 +53,7 @@ list_steps (const GPtrArray *clocks, SafeguardClock *binding)
     {
       SafeguardClock *clock = g_ptr_array_index (clocks, i);
 
-      if (safeguard_clock_is_open_suggestion (clock)
-              ? binding == NULL
-                    || (clock->dates.due.day <= binding->dates.due.day
-                        && !repeats_duty (clock, binding))
-              : safeguard_summary_is_owed (clock)
-                    && safeguard_timescale_rule_tell (clock->rule, "stage") != NULL)
+      if (is_open_step (clock, binding))
         g_ptr_array_add (steps, clock);
     }
   g_ptr_array_sort (steps, safeguard_clock_compare_due);
@@ -119,6 +128,19 @@ count_days (SafeguardClock *clock, const char *start)
                                 day == 1 ? "has" : "have");
 }
 
+/* Whether the advice to chase the missing returns already says what @clock would. */
+static gboolean
+is_covered_by_chasing (SafeguardProceedingRuling *self, const SafeguardClock *clock)
+{
+  if (strcmp (clock->rule->id, SAFEGUARD_CLOCK_AGENCY_RETURNS) != 0)
+    return FALSE;
+
+  /* Giving an agency longer does not change the area's own timescale, which can be overdue when no
+   * return is. */
+  return clock->state != SAFEGUARD_CLOCK_STATE_OVERDUE
+         || safeguard_review_has_overdue_return (self);
+}
+
 static void
 add_rows (SafeguardProceedingRuling *self,
           const GPtrArray *steps,
@@ -139,10 +161,7 @@ add_rows (SafeguardProceedingRuling *self,
     {
       SafeguardClock *clock = g_ptr_array_index (steps, i);
 
-      /* Giving an agency longer does not change the area's own timescale. */
-      if (!chase || strcmp (clock->rule->id, SAFEGUARD_CLOCK_AGENCY_RETURNS) != 0
-          || (clock->state == SAFEGUARD_CLOCK_STATE_OVERDUE
-              && !safeguard_review_has_overdue_return (self)))
+      if (!chase || !is_covered_by_chasing (self, clock))
         append_step (now->len == 0 ? now : then, safeguard_clock_get_name (clock),
                      limit_to_review (self, clock));
     }
@@ -173,10 +192,15 @@ lists_publication (SafeguardProceedingRuling *self, SafeguardClock *binding)
 {
   int publication = safeguard_procedure_find_stage (self->procedure, PUBLICATION, NULL);
 
-  return binding != NULL
-         && (binding->rule->before
-             || (strcmp (binding->rule->id, PUBLISH) == 0 && publication != SAFEGUARD_NO_STAGE
-                 && self->progress->stage >= publication));
+  if (binding == NULL)
+    return FALSE;
+  if (binding->rule->before)
+    return TRUE;
+
+  gboolean has_reached_publication
+      = publication != SAFEGUARD_NO_STAGE && self->progress->stage >= publication;
+
+  return has_reached_publication && strcmp (binding->rule->id, PUBLISH) == 0;
 }
 
 /* A suggested date is not a due date. (transfer full) */
@@ -219,7 +243,7 @@ insert_steps (SafeguardProceedingRuling *self, const GPtrArray *steps, Safeguard
 }
 
 static void
-tell_rule (SafeguardProceedingRuling *self,
+cite_rule (SafeguardProceedingRuling *self,
            SafeguardClock *binding,
            const GPtrArray *steps,
            SafeguardSummaryParts *out)
@@ -266,7 +290,7 @@ tell_rule (SafeguardProceedingRuling *self,
 /* With the steps listed, the headline names the last one. While returns are missing, their row
  * gives the working day instead. */
 static void
-tell_working_day (SafeguardClock *clock, gboolean chase, SafeguardSummaryParts *out)
+set_rapid_review_headline (SafeguardClock *clock, gboolean chase, SafeguardSummaryParts *out)
 {
   if (clock->state == SAFEGUARD_CLOCK_STATE_OVERDUE)
     return;
@@ -294,11 +318,11 @@ safeguard_review_tell_steps (SafeguardProceedingRuling *self,
     insert_steps (self, steps, out);
   else if (!out->ignores_rows)
     add_rows (self, steps, chase, FALSE, out);
-  tell_rule (self, binding, steps, out);
+  cite_rule (self, binding, steps, out);
   if (needs_returns)
     safeguard_review_tell_returns (self, out);
   if (is_rapid && steps->len > 0)
-    tell_working_day (binding, chase, out);
+    set_rapid_review_headline (binding, chase, out);
   for (guint i = 0; i < steps->len; i++)
     {
       SafeguardClock *step = g_ptr_array_index (steps, i);
