@@ -27,26 +27,38 @@ safeguard_incident_history_has_later_death (SafeguardResult *result, SafeguardEv
                                  : TYPES (NOTIFIED, IMPORTED_REVIEW);
   SafeguardEvent *notified = death.since != 0 ? find_first (self, types) : NULL;
   SafeguardEvent *answer = find_first (self, TYPES (SAFEGUARD_EVENT_PANEL_ANSWERED));
+  gboolean died_after_answer
+      = answer != NULL && death.since > safeguard_event_get_day_number (answer);
+  gboolean was_notified_before_death
+      = notified != NULL && safeguard_event_get_day_number (notified) < death.since;
 
   /* The panel has had the review, so a later death is news even if no notification is recorded. */
-  if (answer != NULL && death.since > safeguard_event_get_day_number (answer)
-      && (notified == NULL || safeguard_event_get_day_number (notified) >= death.since)
+  if (died_after_answer && !was_notified_before_death
       && g_ptr_array_find (self->milestones, answer, NULL))
     {
       *told = safeguard_incident_history_find_covering (self, TYPES (NOTIFIED), death.changed);
       return TRUE;
     }
 
-  *told = notified != NULL
-              ? safeguard_incident_history_find_covering (self, TYPES (NOTIFIED), death.changed)
-              : NULL;
+  *told = NULL;
+  if (notified == NULL)
+    return FALSE;
 
-  return notified != NULL && !covers (self, notified, death.changed)
-         && (safeguard_incident_history_is_death_news (self)
-             || safeguard_incident_ruling_count_children (self->facts) > 1
-             || (death.since > safeguard_event_get_day_number (notified)
-                 && (notified == safeguard_imported_find (result)
-                     || follows_any_report (self, notified))));
+  *told = safeguard_incident_history_find_covering (self, TYPES (NOTIFIED), death.changed);
+  if (covers (self, notified, death.changed))
+    return FALSE;
+  /* The record first described a living child. */
+  if (safeguard_incident_history_is_death_news (self))
+    return TRUE;
+  /* See "Several children or councils" in doc/reference/incidents.md. */
+  if (safeguard_incident_ruling_count_children (self->facts) > 1)
+    return TRUE;
+  /* Otherwise, a death that is entered late may have been known from the start. It is news only if
+   * it has a later date, and the panel had been told of something else. */
+  if (death.since <= safeguard_event_get_day_number (notified))
+    return FALSE;
+
+  return notified == safeguard_imported_find (result) || follows_any_report (self, notified);
 }
 
 /* The first entry that confirms a death and that no later one denies, or NULL. */
@@ -87,9 +99,14 @@ safeguard_incident_history_index_later_deaths (SafeguardResult *result)
       const SafeguardEntry *death = find_confirmed_death (
           self, child != NULL ? child->statements : safeguard_case_events_peek_statements (result));
 
-      if (death != NULL && (notified == NULL || !covers (self, notified, get_entry_time (*death))))
-        g_hash_table_insert (deaths, death->event,
-                             child != NULL && child->id != NULL ? child->label : NULL);
+      if (death == NULL)
+        continue;
+
+      gboolean panel_knows = notified != NULL && covers (self, notified, get_entry_time (*death));
+      gboolean has_id = child != NULL && child->id != NULL;
+
+      if (!panel_knows)
+        g_hash_table_insert (deaths, death->event, has_id ? child->label : NULL);
     }
 
   return deaths;

@@ -44,6 +44,26 @@ is_new (const SafeguardIncidentHistory *self, SafeguardReportTime time)
   return !covers (self, self->progress, time);
 }
 
+/* Whether the report at @time is a further one, and is dated after the notification. */
+static gboolean
+follows_notification (const SafeguardIncidentHistory *self, SafeguardReportTime time)
+{
+  return self->notified != NULL && time.at.day > safeguard_event_get_day_number (self->notified)
+         && !is_first_report (self, time);
+}
+
+/* Whether @act is the response to such a report, as a strategy discussion is. No milestone ends it.
+ * See "Immediate actions" in doc/reference/incidents.md. */
+static gboolean
+answers_later_report (const SafeguardIncidentHistory *self, const SafeguardIncidentAct *act)
+{
+  if (safeguard_review_group_has ("answers-later-report", act->id))
+    return TRUE;
+
+  return safeguard_incident_ruling_count_children (self->facts) > 1
+         && safeguard_review_group_has ("answers-further-child", act->id);
+}
+
 /* Whether a report at @time came too late for a milestone to end @act. Facts that are typed up
  * after the decision, with an earlier date, are still covered by the review that is sent. */
 static gboolean
@@ -51,24 +71,23 @@ outlasts_milestones (const SafeguardIncidentHistory *self,
                      const SafeguardIncidentAct *act,
                      SafeguardReportTime time)
 {
-  SafeguardIncidentHistory own = *self;
-
-  SafeguardEvent *notified = self->notified;
-
   if (self->milestones->len == 0)
     return is_new (self, time);
-  if (notified != NULL && time.at.day > safeguard_event_get_day_number (notified)
-      && !is_first_report (self, time)
-      && (safeguard_review_group_has ("answers-later-report", act->id)
-          || (safeguard_incident_ruling_count_children (self->facts) > 1
-              && safeguard_review_group_has ("answers-further-child", act->id))))
+  if (follows_notification (self, time) && answers_later_report (self, act))
     return TRUE;
-  own.progress = self->milestones->pdata[0];
 
-  return is_new (&own, time)
-         && (safeguard_incident_history_find_end (self) == NULL
-             || time.at.day >= safeguard_event_get_day_number (own.progress)
-             || is_new (self, time));
+  SafeguardIncidentHistory at_first_milestone = *self;
+
+  at_first_milestone.progress = self->milestones->pdata[0];
+  if (!is_new (&at_first_milestone, time))
+    return FALSE;
+  if (safeguard_incident_history_find_end (self) == NULL)
+    return TRUE;
+
+  gboolean is_dated_back
+      = time.at.day < safeguard_event_get_day_number (at_first_milestone.progress);
+
+  return !is_dated_back || is_new (self, time);
 }
 
 const GPtrArray *
@@ -341,6 +360,22 @@ report_sign (const SafeguardIncidentHistory *self,
     call_for (self, "covered-concern", report->time, FALSE);
 }
 
+static gboolean
+overdose_needs_treatment (const SafeguardIncidentHistory *self,
+                          const SafeguardIncidentReport *report)
+{
+  /* Children with ids are assessed separately. */
+  if (self->facts->children != NULL)
+    return safeguard_incident_ruling_has_open_overdose (self->facts);
+  if (get_reports (self, "seen-at-hospital").since != 0)
+    return FALSE;
+
+  SafeguardFactReports death = get_reports (self, DIED);
+
+  /* An overdose that is reported after a death may be another child's. */
+  return death.since == 0 || death.changed.position < report->time.position;
+}
+
 static void
 report_overdose (const SafeguardIncidentHistory *self,
                  const Reading *reading,
@@ -350,16 +385,7 @@ report_overdose (const SafeguardIncidentHistory *self,
       || !g_str_equal (get_id (self, (guint)report->said->fact), OVERDOSE))
     return;
 
-  SafeguardFactReports death = get_reports (self, DIED);
-
-  /* An overdose that is reported after a death may be another child's. */
-  gboolean is_untreated
-      = self->facts->children != NULL
-            ? safeguard_incident_ruling_has_open_overdose (self->facts)
-            : get_reports (self, "seen-at-hospital").since == 0
-                  && (death.since == 0 || death.changed.position < report->time.position);
-
-  if (is_untreated)
+  if (overdose_needs_treatment (self, report))
     safeguard_protective_steps_add_report (
         self->protection, is_later_concern (self, reading, report) ? "later-overdose" : OVERDOSE,
         report->time, 0);

@@ -25,6 +25,38 @@ safeguard_incident_history_is_met_on (const SafeguardIncidentHistory *self,
   return safeguard_match_get_state (match, 0) == SAFEGUARD_ROW_STATE_YES;
 }
 
+/* Whether @fact describes the incident, is a sign for @criterion, or is part of why it is met. */
+static gboolean
+affects_criterion (const SafeguardIncidentHistory *self,
+                   guint fact,
+                   const SafeguardCriterion *criterion,
+                   SafeguardRowState state)
+{
+  return safeguard_review_group_has ("describes-incident", get_id (self, fact))
+         || safeguard_incident_history_is_sign_for (self, criterion->table, fact)
+         || (state == SAFEGUARD_ROW_STATE_YES && safeguard_table_uses (criterion->table, fact));
+}
+
+/* Extends @time to each report of @fact that a decision has to cover. */
+static void
+add_report_times (const SafeguardIncidentHistory *self,
+                  guint fact,
+                  gboolean counts_repeats,
+                  SafeguardReportTime *time)
+{
+  const SafeguardIncidentReport *report;
+
+  for (guint i = 0; (report = get_report (self, i)) != NULL; i++)
+    {
+      if ((guint)report->said->fact != fact || !report->applies)
+        continue;
+      if (safeguard_incident_history_counts (self, report)
+          || is_from (report, SAFEGUARD_EVENT_NOTE_REVIEWED)
+          || (counts_repeats && is_from (report, SAFEGUARD_EVENT_FACTS)))
+        safeguard_report_time_add (time, report->time);
+    }
+}
+
 SafeguardReportTime
 safeguard_incident_history_get_criteria_time (const SafeguardIncidentHistory *self,
                                               SafeguardDayNumber *start)
@@ -43,25 +75,15 @@ safeguard_incident_history_get_criteria_time (const SafeguardIncidentHistory *se
         {
           SafeguardDayNumber since = self->reports->facts[fact].since;
 
-          if (!is_reported (self, fact)
-              || !(safeguard_review_group_has ("describes-incident", get_id (self, fact))
-                   || safeguard_incident_history_is_sign_for (self, criterion->table, fact)
-                   || (state == SAFEGUARD_ROW_STATE_YES
-                       && safeguard_table_uses (criterion->table, fact))))
+          if (!is_reported (self, fact) || !affects_criterion (self, fact, criterion, state))
             continue;
 
           /* Harm that is reported again may be new, and the decision already contradicts it. */
           gboolean counts_repeats
               = state == SAFEGUARD_ROW_STATE_YES
                 && safeguard_review_group_has ("describes-incident", get_id (self, fact));
-          const SafeguardIncidentReport *report;
 
-          for (guint j = 0; (report = get_report (self, j)) != NULL; j++)
-            if ((guint)report->said->fact == fact && report->applies
-                && (safeguard_incident_history_counts (self, report)
-                    || is_from (report, SAFEGUARD_EVENT_NOTE_REVIEWED)
-                    || (counts_repeats && is_from (report, SAFEGUARD_EVENT_FACTS))))
-              safeguard_report_time_add (&time, report->time);
+          add_report_times (self, fact, counts_repeats, &time);
           latest = MAX (latest, since);
           if ((met == 0 || since < met)
               && safeguard_incident_history_is_met_on (self, criterion, since))
