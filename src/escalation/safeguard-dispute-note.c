@@ -106,11 +106,11 @@ read_parties (Parties *self, const char *note)
 
 /* If several processes fit, a note gets the likelier one. */
 static const SafeguardLadder *
-choose_ladder (SafeguardEscalation *escalation,
-               const SafeguardDisputeSubject *subject,
-               const char *matter,
-               const SafeguardParties *parties,
-               gboolean may_be_partners)
+choose_process (SafeguardEscalation *escalation,
+                const SafeguardDisputeSubject *subject,
+                const char *matter,
+                const SafeguardParties *parties,
+                gboolean may_be_partners)
 {
   const SafeguardLadder *ladder = NULL;
   gboolean of_partners
@@ -122,9 +122,12 @@ choose_ladder (SafeguardEscalation *escalation,
     return escalation->no_ladder;
   if (matter != NULL || (subject == NULL && may_be_partners))
     ladder = safeguard_escalation_choose (escalation, matter, matter != NULL, parties, NULL);
-  if (ladder == NULL
-      || (!ladder->otherwise
-          && safeguard_escalation_find_passed_over (escalation, ladder, matter, parties) != NULL))
+
+  gboolean another_may_apply
+      = ladder != NULL && !ladder->otherwise
+        && safeguard_escalation_find_passed_over (escalation, ladder, matter, parties) != NULL;
+
+  if (ladder == NULL || another_may_apply)
     ladder = safeguard_escalation_find (escalation, of_partners ? PARTNERS : PRACTITIONERS, NULL);
   if (ladder == NULL)
     ladder = safeguard_escalation_find (escalation, of_partners ? PRACTITIONERS : PARTNERS, NULL);
@@ -192,7 +195,7 @@ safeguard_dispute_new_from_note (SafeguardEscalation *escalation,
 
   gboolean has_many_agencies = n_parties > 2 && !parties.has_post && !is_concern;
   const SafeguardLadder *ladder
-      = choose_ladder (escalation, subject, matter, &counted, has_many_agencies);
+      = choose_process (escalation, subject, matter, &counted, has_many_agencies);
   SafeguardDispute *self = safeguard_dispute_new_on (
       escalation, ladder, id, ids->len > 1 ? (const char *const *)ids->pdata : NULL, error);
 

@@ -9,7 +9,7 @@
 #include "safeguard-roster-private.h"
 
 static gboolean
-holds_stage (const SafeguardProcedure *procedure, const char *actor)
+is_responsible_for_a_stage (const SafeguardProcedure *procedure, const char *actor)
 {
   for (guint i = 0; i < safeguard_procedure_get_n_stages (procedure); i++)
     {
@@ -23,7 +23,8 @@ holds_stage (const SafeguardProcedure *procedure, const char *actor)
   return FALSE;
 }
 
-/* NULL if the event does not say. Those who hold a stage escalate for both sides. */
+/* NULL if the event does not say. Those who are responsible for a stage escalate for both sides,
+ * unless they are one of the partners. */
 static const char *
 find_side (const SafeguardProcedure *procedure, SafeguardEvent *event)
 {
@@ -31,10 +32,13 @@ find_side (const SafeguardProcedure *procedure, SafeguardEvent *event)
   const char *by = safeguard_event_get_by (event);
   const char *actor = by != NULL ? safeguard_actors_find_among (actors, by, NULL) : NULL;
 
-  return actor != NULL
-                 && (safeguard_actors_is_partner (actors, actor) || !holds_stage (procedure, actor))
-             ? actor
-             : NULL;
+  if (actor == NULL)
+    return NULL;
+
+  gboolean acts_for_both_sides = !safeguard_actors_is_partner (actors, actor)
+                                 && is_responsible_for_a_stage (procedure, actor);
+
+  return acts_for_both_sides ? NULL : actor;
 }
 
 static gboolean
@@ -67,7 +71,9 @@ is_by_another_side (const SafeguardProcedure *procedure, SafeguardEvent *one, Sa
 }
 
 static gboolean
-joins (const SafeguardProcedure *procedure, SafeguardEvent *event, SafeguardEvent *step)
+is_joint_escalation (const SafeguardProcedure *procedure,
+                     SafeguardEvent *event,
+                     SafeguardEvent *step)
 {
   const char *to = safeguard_event_peek_particular (event, "to");
 
@@ -95,7 +101,7 @@ safeguard_dispute_find_joint_escalations (SafeguardHistory *history,
         continue;
       if (act->closes != NULL)
         step = NULL;
-      else if (act->role == SAFEGUARD_ACT_ESCALATES && joins (procedure, event, step))
+      else if (act->role == SAFEGUARD_ACT_ESCALATES && is_joint_escalation (procedure, event, step))
         g_hash_table_add (joint, event);
       else if (act->role == SAFEGUARD_ACT_ESCALATES)
         step = event;

@@ -113,9 +113,12 @@ read_own_name (const Reader *self, const char *typed)
   g_autoptr (SafeguardOrganisation) who
       = typed != NULL ? safeguard_organisation_resolve (self->actors, typed) : NULL;
 
-  if (who == NULL || who->role == NULL || who->is_general || safeguard_organisation_is_actor (who)
-      || (safeguard_actors_is_partner (self->actors, who->role)
-          && !is_several_parties (self, who->role)))
+  if (who == NULL || who->role == NULL)
+    return NULL;
+  if (who->is_general || safeguard_organisation_is_actor (who))
+    return NULL;
+  if (safeguard_actors_is_partner (self->actors, who->role)
+      && !is_several_parties (self, who->role))
     return NULL;
 
   return keep (self->log, g_strdup (who->name));
@@ -196,10 +199,9 @@ find_party (const Reader *self, SafeguardEvent *event)
     if (safeguard_actors_sits_for (self->actors, actor, (const char *const[]){*id, NULL}))
       return *id;
 
-  return (parties->n < 2 || g_strcmp0 (actor, self->raised_by) == 0)
-                 && !acts_for_either_side (self, actor)
-             ? actor
-             : NULL;
+  gboolean may_be_unlisted_party = parties->n < 2 || g_strcmp0 (actor, self->raised_by) == 0;
+
+  return may_be_unlisted_party && !acts_for_either_side (self, actor) ? actor : NULL;
 }
 
 /* The side that has its own name, if @name is another way to write that. */
@@ -265,7 +267,7 @@ await_others (const Reader *self, SafeguardDisputeStage *stage)
 
 /* NULL if the agencies respond at this stage. (transfer full) */
 static char *
-name_body (const Reader *self, const SafeguardStageRule *rule, SafeguardDayNumber day)
+name_responding_group (const Reader *self, const SafeguardStageRule *rule, SafeguardDayNumber day)
 {
   const char *gap;
   g_autofree const char **holders = safeguard_stage_rule_list_holders (rule, day, &gap);
@@ -281,7 +283,7 @@ name_body (const Reader *self, const SafeguardStageRule *rule, SafeguardDayNumbe
 /* --- stages */
 
 static gboolean
-is_shared (const Reader *self, const SafeguardClock *clock)
+is_used_by_earlier_stay (const Reader *self, const SafeguardClock *clock)
 {
   for (guint i = 0; i < self->log->stages->len; i++)
     if (g_array_index (self->log->stages, SafeguardDisputeStage, i).clock == clock)
@@ -290,38 +292,76 @@ is_shared (const Reader *self, const SafeguardClock *clock)
   return FALSE;
 }
 
-/* A timescale of the stage that started during this stay, and that only its end can meet. A binding
- * one comes before a suggestion. One that it shares with an earlier stay may be overdue. */
+/* Whether the next stay takes over @clock, even if its date has passed. Otherwise a late escalation
+ * would give two steps for one piece of work. */
+static gboolean
+is_inherited (const Reader *self, const SafeguardClock *clock)
+{
+  const SafeguardDisputeStage *previous = get_last (self->log);
+
+  if (previous != NULL && previous->clock == clock)
+    return TRUE;
+
+  return clock->rule->holder == NULL && clock->state == SAFEGUARD_CLOCK_STATE_OVERDUE
+         && is_used_by_earlier_stay (self, clock);
+}
+
+static gboolean
+runs_during_stay (const Reader *self, const SafeguardClock *clock, const SafeguardVisit *visit)
+{
+  gboolean is_due_before_stay
+      = clock->state != SAFEGUARD_CLOCK_STATE_PAUSED && clock->dates.due.day < visit->entered.day;
+  gboolean has_left_stage = visit->left.day != 0;
+
+  if (is_due_before_stay && !is_inherited (self, clock))
+    return FALSE;
+  if (has_left_stage)
+    return clock->started.day <= visit->left.day;
+
+  /* The stay is still open, so a timescale that has been met cannot be for its end. */
+  return clock->dates.met.day == 0;
+}
+
+static gboolean
+can_be_met_without_ending_stage (const SafeguardClock *clock)
+{
+  const char *const *met_by = (const char *const *)clock->rule->met_by;
+
+  return g_strv_contains (met_by, "responded") || g_strv_contains (met_by, "acknowledged")
+         || g_strv_contains (met_by, SAFEGUARD_EVENT_AT_RISK_ENDED);
+}
+
+/* Whether @clock takes the place of @found, which is listed before it. */
+static gboolean
+replaces_clock (const Reader *self, const SafeguardClock *clock, SafeguardClock *found)
+{
+  /* A return to the stage has a second clock for the same timescale. See "Going back a stage" in
+   * doc/reference/disputes.md. */
+  if (found->rule == clock->rule)
+    return is_used_by_earlier_stay (self, found);
+
+  /* A binding timescale is kept, but a suggestion gives way. */
+  return safeguard_clock_suggests (found, found->dates.due.day);
+}
+
+/* The timescale for ending the stay @visit, which is not in the log yet; or NULL. */
 static SafeguardClock *
 find_clock (const Reader *self, const SafeguardStageRule *rule, const SafeguardVisit *visit)
 {
   const GPtrArray *clocks = self->ruling->clocks.clocks;
-  const SafeguardDisputeStage *last = get_last (self->log);
   SafeguardClock *found = NULL;
 
   for (guint i = 0; i < rule->clocks->len; i++)
     for (guint j = 0; j < clocks->len; j++)
       {
         SafeguardClock *clock = clocks->pdata[j];
-        const char *const *met_by = (const char *const *)clock->rule->met_by;
+        const char *id = g_array_index (rule->clocks, const char *, i);
 
-        if (strcmp (g_array_index (rule->clocks, const char *, i), safeguard_clock_get_id (clock))
-                != 0
-            || (clock->state != SAFEGUARD_CLOCK_STATE_PAUSED
-                && (last == NULL || last->clock != clock)
-                && (clock->rule->holder != NULL || clock->state != SAFEGUARD_CLOCK_STATE_OVERDUE
-                    || !is_shared (self, clock))
-                && clock->dates.due.day < visit->entered.day)
-            || (visit->left.day != 0 && clock->started.day > visit->left.day)
-            || (visit->left.day == 0 && clock->dates.met.day != 0)
-            || g_strv_contains (met_by, "responded") || g_strv_contains (met_by, "acknowledged")
-            || g_strv_contains (met_by, SAFEGUARD_EVENT_AT_RISK_ENDED))
+        if (strcmp (id, safeguard_clock_get_id (clock)) != 0)
           continue;
-        /* A return to the stage has a second clock for the same timescale. */
-        if (found == NULL
-            || (found->rule == clock->rule
-                    ? is_shared (self, found)
-                    : safeguard_clock_suggests (found, found->dates.due.day)))
+        if (!runs_during_stay (self, clock, visit) || can_be_met_without_ending_stage (clock))
+          continue;
+        if (found == NULL || replaces_clock (self, clock, found))
           found = clock;
       }
 
@@ -403,7 +443,8 @@ begin_stage (Reader *self,
       stage.number = visit->stage + 1;
       stage.name = rule->name;
       stage.body
-          = keep (self->log, name_body (self, rule, visit->left.day != 0 ? day : self->log->on));
+          = keep (self->log,
+                  name_responding_group (self, rule, visit->left.day != 0 ? day : self->log->on));
       stage.is_suggested = safeguard_stage_rule_is_suggested (rule);
       stage.clock = find_clock (self, rule, visit);
     }
@@ -411,9 +452,14 @@ begin_stage (Reader *self,
       = stage.is_reopening && role != SAFEGUARD_ACT_REOPENS && role != SAFEGUARD_ACT_ESCALATES;
   stage.is_first
       = last == NULL || stage.is_raised_again || (role == SAFEGUARD_ACT_REOPENS && last->is_first);
-  stage.level = visit != NULL    ? stage.number
-                : stage.is_first ? 1
-                                 : last->level + (role != SAFEGUARD_ACT_REOPENS);
+  if (visit != NULL)
+    stage.level = stage.number;
+  else if (stage.is_first)
+    stage.level = 1;
+  else if (role == SAFEGUARD_ACT_REOPENS)
+    stage.level = last->level;
+  else
+    stage.level = last->level + 1;
   stage.is_return = !g_hash_table_add (self->levels, GUINT_TO_POINTER (stage.level));
   /* Every dispute has a first challenge, even if it starts at a later stage. */
   g_hash_table_add (self->levels, GUINT_TO_POINTER (1));
