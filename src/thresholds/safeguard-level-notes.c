@@ -121,10 +121,14 @@ ask_about_hint (SafeguardLevelRuling *self, GPtrArray *out)
   int fact = safeguard_vocabulary_find (self->thresholds->vocabulary, SAFEGUARD_FACT_ANY_SIGN);
   g_auto (GStrv) signs = safeguard_signs_list (
       safeguard_duties_peek_signs (self->thresholds->duties), self->cautious->facts);
+  gboolean hints_at_harm = notes->doubts_harm || notes->hint >= SAFEGUARD_LEADS_TO_SIGN;
+  gboolean has_named_sign = signs[0] != NULL;
 
-  if ((notes->doubts_harm || notes->hint >= SAFEGUARD_LEADS_TO_SIGN) && signs[0] == NULL
-      && fact != SAFEGUARD_NO_FACT && !safeguard_facts_is_known (self->facts, (guint)fact)
-      && !safeguard_level_ruling_is_asked (out, out->len, SAFEGUARD_FACT_ANY_SIGN))
+  if (!hints_at_harm || has_named_sign)
+    return;
+  if (fact == SAFEGUARD_NO_FACT || safeguard_facts_is_known (self->facts, (guint)fact))
+    return;
+  if (!safeguard_level_ruling_is_asked (out, out->len, SAFEGUARD_FACT_ANY_SIGN))
     g_ptr_array_add (
         out, safeguard_question_new (
                  SAFEGUARD_FACT_ANY_SIGN,
@@ -200,11 +204,17 @@ word_referral (SafeguardLevelRuling *cautious, const SafeguardSummaryParts *out)
                                         SAFEGUARD_DUTY_POSSIBLE_HARM, NULL};
 
   if (out->action < SAFEGUARD_ACTION_REFER_TODAY
-      || out->audience == SAFEGUARD_AUDIENCE_SOCIAL_WORKER
-      || (cautious->duty != NULL && !asks_for_referral (out))
-      || (cautious->duty != NULL
-          && !g_strv_contains (of_harm, safeguard_duty_get_id (cautious->duty))))
+      || out->audience == SAFEGUARD_AUDIENCE_SOCIAL_WORKER)
     return NULL;
+  if (cautious->duty != NULL)
+    {
+      gboolean is_referral_for_harm
+          = asks_for_referral (out)
+            && g_strv_contains (of_harm, safeguard_duty_get_id (cautious->duty));
+
+      if (!is_referral_for_harm)
+        return NULL;
+    }
   for (guint i = 0; i < g_list_model_get_n_items (cautious->also_owed); i++)
     if (safeguard_duty_peek_urgency (safeguard_list_peek (cautious->also_owed, i))
         == SAFEGUARD_URGENCY_NOW)
@@ -216,7 +226,7 @@ word_referral (SafeguardLevelRuling *cautious, const SafeguardSummaryParts *out)
 
 /* (transfer full) */
 static char *
-say_why (SafeguardLevelRuling *self)
+describe_reason (SafeguardLevelRuling *self)
 {
   const SafeguardNotes *notes = SAFEGUARD_RULING (self)->notes;
   SafeguardDuty *duty = self->cautious->duty;
@@ -373,7 +383,7 @@ safeguard_level_ruling_summarise_notes (SafeguardLevelRuling *self, SafeguardSum
   if (raised || out->action == SAFEGUARD_ACTION_RECORD)
     {
       g_free (out->why);
-      out->why = say_why (self);
+      out->why = describe_reason (self);
     }
   if (!notes->is_understood && out->action > SAFEGUARD_ACTION_RECORD && !out->danger)
     safeguard_summary_add_safety_notice (out, safeguard_phrase ("summary-record-unread"));

@@ -48,10 +48,16 @@ find_level (SafeguardThresholds *thresholds, const char *id, const char *duty, g
     {
       Match level = match_numbered (safeguard_list_peek (thresholds->levels, i));
 
-      if (id != NULL ? g_str_equal (level.id, id)
-                     : g_strcmp0 (safeguard_level_get_duty (level.numbered), duty) == 0
-                           && (found.place == 0 || (highest && level.place > found.place)))
-        found = level;
+      if (id != NULL)
+        {
+          if (g_str_equal (level.id, id))
+            found = level;
+        }
+      else if (g_strcmp0 (safeguard_level_get_duty (level.numbered), duty) == 0)
+        {
+          if (found.place == 0 || (highest && level.place > found.place))
+            found = level;
+        }
     }
   if (unnumbered == NULL || definitions == NULL || unnumbered->kind != SAFEGUARD_NODE_MAP)
     return found;
@@ -150,14 +156,19 @@ safeguard_grade_make_level (SafeguardThresholds *thresholds,
                     && !(thresholds->in_part && match.numbered != NULL
                          && safeguard_level_is_unnamed (match.numbered));
 
+  /* The area's level is not used if a milder response would have a higher one. */
   for (SafeguardGrade milder = SAFEGUARD_GRADE_UNIVERSAL; is_own && id == NULL && milder < grade;
        milder++)
     is_own = match_grade (thresholds, milder).place <= match.place;
 
   g_autofree char *model_id = g_strconcat ("model-", safeguard_grade_to_id (grade), NULL);
+
+  if (!is_own)
+    match = (Match){.id = model_id, .name = responses[grade].name};
+
+  int number = match.numbered != NULL ? match.place : 0;
   SafeguardLevel *level = safeguard_level_new (
-      is_own && match.numbered != NULL ? match.place : 0, is_own ? match.id : model_id,
-      is_own ? match.name : responses[grade].name, responses[grade].duty,
+      number, match.id, match.name, responses[grade].duty,
       citations != NULL ? g_object_ref (citations)
                         : safeguard_list_new_empty (SAFEGUARD_TYPE_CITATION));
   SafeguardLevelTexts *texts = safeguard_level_peek_texts (level);

@@ -77,6 +77,28 @@ calls_now (SafeguardDuty *duty)
          || (first != NULL && first->contacts && first->urgency == SAFEGUARD_URGENCY_NOW);
 }
 
+/* Without a number to call, the name of the area's own front door is all that we know. It is given
+ * too, unless the duty cannot wait. (transfer full) */
+static char *
+find_out_of_hours_contact (SafeguardLevelRuling *self,
+                           const SafeguardWhomToRing *ring,
+                           const SafeguardRoute *route)
+{
+  if (ring->telephone != NULL)
+    return g_strdup (ring->says);
+
+  gboolean can_wait
+      = self->duty != NULL && safeguard_duty_peek_urgency (self->duty) != SAFEGUARD_URGENCY_NOW;
+
+  if (can_wait
+      && safeguard_citations_get_basis (route->citations, SAFEGUARD_BASIS_LOCAL)
+             == SAFEGUARD_BASIS_LOCAL)
+    return safeguard_phrase_fill ("ring-route-by-day", "night", ring->says, "route", route->name,
+                                  (char *)NULL);
+
+  return g_strdup (ring->says);
+}
+
 /* Who to contact at that time. In office hours this is the area's front door, with its number if we
  * have one. (transfer full) */
 static char *
@@ -87,29 +109,20 @@ find_contact (SafeguardLevelRuling *self, const SafeguardWhomToRing *ring)
   /* A social worker is the person whom others call. */
   if (safeguard_level_ruling_get_audience (self) == SAFEGUARD_AUDIENCE_SOCIAL_WORKER)
     return NULL;
-  /* Without a number to call, the name of the area's front door is all that we know. */
-  if (ring->hours == SAFEGUARD_HOURS_OUT_OF_OFFICE && ring->telephone == NULL && route != NULL
-      && self->harm.danger != SAFEGUARD_ANSWER_YES && self->duty != NULL
-      && safeguard_duty_peek_urgency (self->duty) != SAFEGUARD_URGENCY_NOW
-      && safeguard_citations_get_basis (route->citations, SAFEGUARD_BASIS_LOCAL)
-             == SAFEGUARD_BASIS_LOCAL)
-    return safeguard_phrase_fill ("ring-route-by-day", "night", ring->says, "route", route->name,
-                                  (char *)NULL);
+  if (route == NULL || self->harm.danger == SAFEGUARD_ANSWER_YES)
+    return g_strdup (ring->says);
+  if (ring->hours == SAFEGUARD_HOURS_OUT_OF_OFFICE)
+    return find_out_of_hours_contact (self, ring, route);
+  if (ring->telephone == NULL)
+    return safeguard_phrase_fill ("ring-route-without-number", "route", route->name, (char *)NULL);
   /* Urgent concerns go by telephone. An unconfirmed number keeps the front door's name. */
-  if (ring->hours == SAFEGUARD_HOURS_OUT_OF_OFFICE || route == NULL
-      || self->harm.danger == SAFEGUARD_ANSWER_YES
-      || (ring->telephone != NULL && !ring->is_from_page && self->duty != NULL
-          && calls_now (self->duty)))
+  if (!ring->is_from_page && self->duty != NULL && calls_now (self->duty))
     return g_strdup (ring->says);
   /* The number is that of the front door itself, which is named once. A professional's route can
    * also say how to refer, such as by a form. */
-  if (ring->telephone != NULL
-      && ((route == &self->thresholds->public_route && g_strcmp0 (ring->office_id, route->id) == 0)
-          || g_strcmp0 (ring->office_name, route->name) == 0))
+  if ((route == &self->thresholds->public_route && g_strcmp0 (ring->office_id, route->id) == 0)
+      || g_strcmp0 (ring->office_name, route->name) == 0)
     return g_strdup (ring->says);
-
-  if (ring->telephone == NULL)
-    return safeguard_phrase_fill ("ring-route-without-number", "route", route->name, (char *)NULL);
 
   /* The route may start with the office's name. Brackets hold an abbreviation or a caveat. */
   gboolean is_same_office
@@ -160,9 +173,9 @@ add_step (SafeguardLevelRuling *self,
   Timing timing = {self, out};
   g_autoptr (SafeguardClock) clock
       = step->clock != NULL ? time_step (&timing, step->clock, step->by != NULL) : NULL;
-  g_autofree char *office = step->in_office_hours || (step->has_default_id && own != NULL)
-                                ? find_office (self, own)
-                                : NULL;
+  gboolean takes_level_route = step->has_default_id && own != NULL;
+  g_autofree char *office
+      = step->in_office_hours || takes_level_route ? find_office (self, own) : NULL;
 
   if (!step->contacts)
     contact = step->to_officer ? out->officer : NULL;
@@ -220,10 +233,10 @@ is_shown (const SafeguardSummaryParts *out, const SafeguardDutyStep *step)
 
 /* Adds each of the other duties once, with life-saving steps first. */
 static void
-add_also (SafeguardLevelRuling *self,
-          SafeguardDuty *duty,
-          const char *contact,
-          SafeguardSummaryParts *out)
+add_additional_duty (SafeguardLevelRuling *self,
+                     SafeguardDuty *duty,
+                     const char *contact,
+                     SafeguardSummaryParts *out)
 {
   const GPtrArray *steps = safeguard_duty_peek_steps (duty);
   guint first = out->danger && out->steps->len > 0 ? 1 : 0;
@@ -268,7 +281,7 @@ add_steps (SafeguardLevelRuling *self,
         continue;
       if (safeguard_duty_peek_steps (duty) != NULL)
         {
-          add_also (self, duty, contact, out);
+          add_additional_duty (self, duty, contact, out);
           continue;
         }
       g_autofree char *act = make_act (duty);
@@ -278,7 +291,7 @@ add_steps (SafeguardLevelRuling *self,
 }
 
 static gboolean
-is_by_law (SafeguardLevelRuling *self)
+has_statutory_duty (SafeguardLevelRuling *self)
 {
   const char *id = safeguard_duty_get_id (self->duty);
 
@@ -293,12 +306,15 @@ find_level (SafeguardLevelRuling *self)
 {
   SafeguardLevel *decided = safeguard_level_ruling_get_level (self);
   SafeguardLevel *level = decided != NULL ? decided : self->points_to;
-  gboolean least = level != NULL && is_by_law (self) && safeguard_level_get_number (level) <= 2;
+  gboolean is_only_minimum
+      = level != NULL && has_statutory_duty (self) && safeguard_level_get_number (level) <= 2;
 
-  return least || self->harm.danger == SAFEGUARD_ANSWER_YES || self->harm.stands
-                 || safeguard_level_ruling_asks_harm_first (self)
-             ? NULL
-             : level;
+  if (is_only_minimum || self->harm.danger == SAFEGUARD_ANSWER_YES)
+    return NULL;
+  if (self->harm.stands || safeguard_level_ruling_asks_harm_first (self))
+    return NULL;
+
+  return level;
 }
 
 char *
@@ -352,7 +368,7 @@ safeguard_level_ruling_name_known (SafeguardLevelRuling *self)
 
 /* "Reported: needs unclear (Safeguarding Children in Stockport, ...)" */
 static char *
-say_why (SafeguardLevelRuling *self)
+describe_reason (SafeguardLevelRuling *self)
 {
   const char *said = safeguard_duty_peek_texts (self->duty)->why;
   const SafeguardLevelRow *row = safeguard_level_ruling_peek_row (self);
@@ -362,7 +378,7 @@ say_why (SafeguardLevelRuling *self)
 
   g_autofree char *known = safeguard_level_ruling_name_known (self);
   gboolean is_local = row != NULL && !self->thresholds->suggested && find_level (self) != NULL
-                      && !is_by_law (self);
+                      && !has_statutory_duty (self);
 
   return safeguard_summary_cite (known != NULL ? known : safeguard_duty_get_name (self->duty),
                                  is_local ? row->citations
@@ -379,13 +395,20 @@ add_level_to_why (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
 
 /* Whether an earlier decision about the signs still applies. It does not cover anything new. */
 static gboolean
-keeps_to_decision (SafeguardLevelRuling *self)
+decision_still_applies (SafeguardLevelRuling *self)
 {
-  return self->harm.weighed && self->ended != NULL
-         && safeguard_duty_peek_urgency (self->duty) < SAFEGUARD_URGENCY_TODAY
-         && (self->action <= SAFEGUARD_ACTION_EARLY_HELP
-             || (self->judged.leads && !self->judged.has_later_report
-                 && self->judged.judgement == self->ended->data));
+  gboolean are_signs_decided = self->harm.weighed && self->ended != NULL;
+
+  if (!are_signs_decided)
+    return FALSE;
+  if (safeguard_duty_peek_urgency (self->duty) >= SAFEGUARD_URGENCY_TODAY)
+    return FALSE;
+  if (self->action <= SAFEGUARD_ACTION_EARLY_HELP)
+    return TRUE;
+
+  /* A higher response must come from the latest decision itself, with nothing reported since. */
+  return self->judged.leads && !self->judged.has_later_report
+         && self->judged.judgement == self->ended->data;
 }
 
 /* Packs before 1.3 ask for an ambulance in their headline, but have no `emergency-service`. */
@@ -407,7 +430,7 @@ fill_text (const SafeguardSummaryParts *out, const char *text)
 
 /* Sets the urgency and the headline. */
 static void
-say_headline (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
+set_headline (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
 {
   out->danger = self->harm.danger == SAFEGUARD_ANSWER_YES;
   out->action = self->action;
@@ -446,7 +469,7 @@ say_headline (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
       out->headline = g_strdup (own != NULL ? own : safeguard_phrase ("summary-ask-the-child"));
       safeguard_level_ruling_fit_headline (self, out);
     }
-  else if (keeps_to_decision (self))
+  else if (decision_still_applies (self))
     {
       SafeguardJudgement *last = self->ended->data;
       g_autofree char *day
@@ -541,9 +564,13 @@ may_wait (SafeguardLevelRuling *self, const SafeguardSummaryParts *out)
 {
   const GPtrArray *steps = safeguard_duty_peek_steps (self->duty);
 
-  if (out->urgency == SAFEGUARD_URGENCY_NOW || out->danger || self->is_answered
-      || calls_now (self->duty) || out->audience == SAFEGUARD_AUDIENCE_SOCIAL_WORKER
-      || self->has_moved_on)
+  if (out->urgency == SAFEGUARD_URGENCY_NOW || out->danger || calls_now (self->duty))
+    return FALSE;
+  /* Someone has already acted on the last report. */
+  if (self->is_answered || self->has_moved_on)
+    return FALSE;
+  /* A social worker is the person whom others call. */
+  if (out->audience == SAFEGUARD_AUDIENCE_SOCIAL_WORKER)
     return FALSE;
   for (guint i = 0; steps != NULL && i < steps->len; i++)
     if (((const SafeguardDutyStep *)g_ptr_array_index (steps, i))->contacts)
@@ -622,7 +649,7 @@ summarise_duty (SafeguardLevelRuling *self,
     safeguard_level_ruling_fit_question (
         self,
         safeguard_own_step_insert (out, self->thresholds->layers, 0, "rule-out-harm", contact));
-  else if (refers && keeps_to_decision (self))
+  else if (refers && decision_still_applies (self))
     safeguard_own_step_insert (out, self->thresholds->layers, 0, "watch", contact);
   if (may_wait (self, out))
     ask_if_safe_until (self, ring, out);
@@ -646,7 +673,7 @@ summarise (SafeguardLevelRuling *confirmed, SafeguardSummaryParts *out)
   gboolean only_records = self->assumed != NULL && self->action == SAFEGUARD_ACTION_RECORD;
 
   out->audience = safeguard_level_ruling_get_audience (self);
-  say_headline (self, out);
+  set_headline (self, out);
   if (self->harm.danger == SAFEGUARD_ANSWER_UNDETERMINED && !self->has_moved_on)
     safeguard_summary_add_safety_notice (out, safeguard_phrase ("summary-danger"));
   if (only_records)
@@ -664,7 +691,7 @@ summarise (SafeguardLevelRuling *confirmed, SafeguardSummaryParts *out)
         self->duty != NULL ? safeguard_duty_get_id (self->duty) : NULL, contact);
   safeguard_level_ruling_fit_general_steps (self, out);
   if (confirmed->duty != NULL)
-    out->why = say_why (confirmed);
+    out->why = describe_reason (confirmed);
   if (confirmed != self)
     {
       safeguard_level_ruling_lead_with_sign (self, out);
@@ -676,20 +703,34 @@ summarise (SafeguardLevelRuling *confirmed, SafeguardSummaryParts *out)
   safeguard_level_ruling_summarise_level (confirmed, out);
 }
 
+/* Whether anything but the duty can change the headline or its urgency. */
+static gboolean
+headline_needs_full_summary (SafeguardLevelRuling *self)
+{
+  /* A running timescale may raise the urgency. */
+  if (self->clocks.clocks->len > 0)
+    return TRUE;
+  /* A note, a judgement or an indicator changes the wording. */
+  if (self->cautious != NULL || self->judgements != NULL || self->suggested_level != NULL)
+    return TRUE;
+  /* So does the reader's role. */
+  if (self->reporter != NULL
+      || safeguard_level_ruling_get_audience (self) != SAFEGUARD_AUDIENCE_ANYONE)
+    return TRUE;
+
+  /* Up to child in need, a sign's own step can take the lead. */
+  return self->action <= SAFEGUARD_ACTION_CHILD_IN_NEED
+         && safeguard_duties_find_prompt (self->thresholds->duties, self->in_law, TRUE) != NULL;
+}
+
 SafeguardSummary *
 safeguard_level_ruling_get_headline (SafeguardLevelRuling *self)
 {
   SafeguardSummaryParts parts = {0};
 
-  /* A running timescale may raise the urgency. A note, a judgement or a reporter changes the
-   * wording. */
-  if (self->clocks.clocks->len > 0 || self->cautious != NULL || self->judgements != NULL
-      || self->suggested_level != NULL || self->reporter != NULL
-      || (self->action <= SAFEGUARD_ACTION_CHILD_IN_NEED
-          && safeguard_duties_find_prompt (self->thresholds->duties, self->in_law, TRUE) != NULL)
-      || safeguard_level_ruling_get_audience (self) != SAFEGUARD_AUDIENCE_ANYONE)
+  if (headline_needs_full_summary (self))
     return safeguard_ruling_get_summary (SAFEGUARD_RULING (self));
-  say_headline (self, &parts);
+  set_headline (self, &parts);
 
   return safeguard_summary_new_headline (&parts);
 }

@@ -242,12 +242,19 @@ is_worth_asking (SafeguardLevelRuling *self, const Trial *trial, guint fact)
 
   int in_law = find_in_law (self, fact);
 
+  if (in_law == SAFEGUARD_NO_FACT || trial->states[in_law] != FACT_MATTERS)
+    return FALSE;
+  if (is_sign)
+    return TRUE;
+  if (self->harm.answer == SAFEGUARD_ANSWER_YES
+      || safeguard_level_ruling_has_duty (self, SAFEGUARD_DUTY_ENQUIRIES))
+    return TRUE;
+
   /* The questions about significant harm come before those about an enquiry. */
-  return in_law != SAFEGUARD_NO_FACT && trial->states[in_law] == FACT_MATTERS
-         && (is_sign || self->harm.answer == SAFEGUARD_ANSWER_YES
-             || safeguard_level_ruling_has_duty (self, SAFEGUARD_DUTY_ENQUIRIES)
-             || !safeguard_duties_is_told (
-                 duties, safeguard_vocabulary_get_ids (self->thresholds->vocabulary)[fact]));
+  gboolean is_only_follow_up = safeguard_duties_is_told (
+      duties, safeguard_vocabulary_get_ids (self->thresholds->vocabulary)[fact]);
+
+  return !is_only_follow_up;
 }
 
 void
