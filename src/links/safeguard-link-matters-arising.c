@@ -139,6 +139,20 @@ set_doubt (GPtrArray *offers, const char *doubt, const char *problem)
     }
 }
 
+/* @done is the date of completion that the minutes give. */
+static gboolean
+completion_date_fits (SafeguardDayNumber done, const Action *action, const SafeguardOffer *offer)
+{
+  /* Minutes cannot report a completion that is still to come. */
+  if (done > offer->at.day)
+    return FALSE;
+  /* The action's own record already has a date of completion, so the two must agree. */
+  if (offer->is_redundant)
+    return done == action->since;
+
+  return done >= action->since;
+}
+
 static const char *
 offer_review (SafeguardLink *self,
               const SafeguardLinkedEntry *entry,
@@ -169,9 +183,7 @@ offer_review (SafeguardLink *self,
   if (status == SAFEGUARD_PLAN_COMPLETED)
     {
       offer->type = SAFEGUARD_PLAN_EVENT_COMPLETED;
-      if (done != 0
-          && (done > offer->at.day
-              || (offer->is_redundant ? done != action.since : done < action.since)))
+      if (done != 0 && !completion_date_fits (done, &action, offer))
         problem = "the date of completion does not fit the action's dates in";
       else if (done != 0 && done < offer->at.day)
         offer->at = reopening->at = safeguard_moment_from_day (done);

@@ -85,6 +85,18 @@ safeguard_offer_get_fields (SafeguardOffer *self)
   return self->fields != NULL ? safeguard_document_get_root (self->fields) : NULL;
 }
 
+/* Compares to the second. A date with no time matches any time on that date. */
+static gboolean
+is_same_time (const SafeguardMoment *one, const SafeguardMoment *other)
+{
+  if (one->day != other->day)
+    return FALSE;
+  if (!one->has_time || !other->has_time)
+    return TRUE;
+
+  return one->instant / G_USEC_PER_SEC == other->instant / G_USEC_PER_SEC;
+}
+
 gboolean
 safeguard_offer_is_in (SafeguardOffer *self, SafeguardEvent *event)
 {
@@ -94,9 +106,8 @@ safeguard_offer_is_in (SafeguardOffer *self, SafeguardEvent *event)
                                     ? safeguard_event_peek_payload (self->event, NULL)
                                     : safeguard_offer_get_fields (self);
 
-  if (fields == NULL || !safeguard_event_is_of_type (event, self->type) || at->day != self->at.day
-      || (at->has_time && self->at.has_time
-          && at->instant / G_USEC_PER_SEC != self->at.instant / G_USEC_PER_SEC))
+  if (fields == NULL || !safeguard_event_is_of_type (event, self->type)
+      || !is_same_time (at, &self->at))
     return FALSE;
   SAFEGUARD_NODE_FOREACH (value, fields)
     if (!g_str_equal (value->key, SAFEGUARD_FIELD_RECORDED_BY)

@@ -101,7 +101,7 @@ typedef struct
 
 /* Takes @text. */
 static void
-take_fault (Batch *self, SafeguardLinkedRecord *record, char *text)
+report_data_error (Batch *self, SafeguardLinkedRecord *record, char *text)
 {
   guint position = GPOINTER_TO_UINT (g_hash_table_lookup (self->positions, record));
 
@@ -128,16 +128,17 @@ end_link (Batch *self, SafeguardLink *link)
       SafeguardLinkedRecord *own = is_in_source ? link->source : link->target;
 
       if (row->outcome == SAFEGUARD_LINK_TO_DECIDE)
-        take_fault (self, own,
-                    g_strdup_printf ("entry %s of %s: %s record %s",
-                                     is_in_source ? row->source_event : row->event, own->record->id,
-                                     row->problem,
-                                     (is_in_source ? link->target : link->source)->record->id));
+        report_data_error (
+            self, own,
+            g_strdup_printf ("entry %s of %s: %s record %s",
+                             is_in_source ? row->source_event : row->event, own->record->id,
+                             row->problem,
+                             (is_in_source ? link->target : link->source)->record->id));
     }
   if (link->error != NULL)
-    take_fault (self, link->target,
-                g_strdup_printf ("updates from other records are not counted (%s)",
-                                 safeguard_error_remove_tags (link->error)));
+    report_data_error (self, link->target,
+                       g_strdup_printf ("updates from other records are not counted (%s)",
+                                        safeguard_error_remove_tags (link->error)));
   g_clear_error (&link->error);
 }
 
@@ -215,11 +216,11 @@ are_partners (const SafeguardLinkedRecord *one, const SafeguardLinkedRecord *oth
 /* Which of @candidates @from means on @day. It prefers one that had started, then its own
  * council's, then the nearest. @kind and @matter narrow the choice, and may be NULL. */
 static SafeguardLinkedRecord *
-choose (const GPtrArray *candidates,
-        SafeguardLinkedRecord *from,
-        SafeguardDayNumber day,
-        const SafeguardKind *kind,
-        SafeguardEvent *matter)
+choose_record (const GPtrArray *candidates,
+               SafeguardLinkedRecord *from,
+               SafeguardDayNumber day,
+               const SafeguardKind *kind,
+               SafeguardEvent *matter)
 {
   SafeguardLinkedRecord *found = NULL;
   gint64 best = G_MININT64;
@@ -229,15 +230,20 @@ choose (const GPtrArray *candidates,
       SafeguardLinkedRecord *one = candidates->pdata[i];
       gboolean is_own = g_str_equal (safeguard_area_get_id (one->record->area),
                                      safeguard_area_get_id (from->record->area));
-      gint64 rank
-          = (gint64)(2 * (one->start <= day) + is_own) * G_MAXINT - ABS ((gint64)day - one->start);
+      gboolean had_started = one->start <= day;
+      gint64 days_apart = ABS ((gint64)day - one->start);
+      gint64 rank = (gint64)(2 * had_started + is_own) * G_MAXINT - days_apart;
 
-      if (rank > best && (kind == NULL || one->record->kind == kind) && are_partners (one, from)
-          && (matter == NULL || safeguard_matter_fits (matter, one)))
-        {
-          found = one;
-          best = rank;
-        }
+      if (rank <= best)
+        continue;
+      if (kind != NULL && one->record->kind != kind)
+        continue;
+      if (!are_partners (one, from))
+        continue;
+      if (matter != NULL && !safeguard_matter_fits (matter, one))
+        continue;
+      found = one;
+      best = rank;
     }
 
   return found;
@@ -270,13 +276,14 @@ link_matter (Batch *self, SafeguardLinkedRecord *meeting, SafeguardEvent *event)
 {
   const char *id = safeguard_matter_get_record (event),
              *action = safeguard_event_peek_particular (event, "action");
-  SafeguardLinkedRecord *named = choose (g_hash_table_lookup (self->by_id, id), meeting,
-                                         safeguard_event_peek_moment (event)->day, NULL, event);
+  SafeguardLinkedRecord *named
+      = choose_record (g_hash_table_lookup (self->by_id, id), meeting,
+                       safeguard_event_peek_moment (event)->day, NULL, event);
   SafeguardLink link = begin_link (self, meeting, named);
 
   if (named == NULL)
     {
-      take_fault (
+      report_data_error (
           self, meeting,
           action != NULL
               ? g_strdup_printf (
@@ -297,10 +304,10 @@ link_review (Batch *self, SafeguardLinkedRecord *fund, SafeguardEvent *start)
 {
   const char *id = safeguard_event_peek_particular (start, "review");
   SafeguardLinkedRecord *incident
-      = id != NULL
-            ? choose (g_hash_table_lookup (self->by_id, id), fund,
-                      safeguard_event_peek_moment (start)->day, &safeguard_kind_incident, NULL)
-            : NULL;
+      = id != NULL ? choose_record (g_hash_table_lookup (self->by_id, id), fund,
+                                    safeguard_event_peek_moment (start)->day,
+                                    &safeguard_kind_incident, NULL)
+                   : NULL;
   const GPtrArray *events = incident != NULL ? safeguard_linked_record_get_events (incident) : NULL;
 
   for (guint i = 0; events != NULL && i < events->len; i++)
@@ -328,8 +335,8 @@ find_progress (Batch *self, SafeguardLinkedRecord *record)
                && safeguard_link_rules_get ("duties", safeguard_event_get_event_type (event))
                       != NULL)
         add_progress (self,
-                      choose (self->partnerships, record, safeguard_event_peek_moment (event)->day,
-                              NULL, NULL),
+                      choose_record (self->partnerships, record,
+                                     safeguard_event_peek_moment (event)->day, NULL, NULL),
                       record, event);
     }
 }
@@ -387,7 +394,7 @@ fill_posts (Batch *self, SafeguardLinkedRecord *record)
   SafeguardDayNumber day
       = kind->find_day (safeguard_linked_record_get_events (record), record->start);
   SafeguardLink link
-      = begin_link (self, record, choose (self->partnerships, record, day, NULL, NULL));
+      = begin_link (self, record, choose_record (self->partnerships, record, day, NULL, NULL));
 
   if (link.source != NULL)
     safeguard_link_fill_posts (&link);
@@ -496,6 +503,7 @@ safeguard_records_update_all (const GPtrArray *records,
   apply_progress (&self);
   for (guint i = 0; i < linked->len; i++)
     if (((SafeguardLinkedRecord *)linked->pdata[i])->failure != NULL)
-      take_fault (&self, linked->pdata[i],
-                  g_strdup ("the record cannot be evaluated, so its links are not all counted"));
+      report_data_error (
+          &self, linked->pdata[i],
+          g_strdup ("the record cannot be evaluated, so its links are not all counted"));
 }
