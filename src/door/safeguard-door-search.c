@@ -44,7 +44,7 @@ check_query (SafeguardRequest *request, const SafeguardNode *node, GError **erro
 static void
 write_summary (const SafeguardRequest *request, SafeguardLeadsTo concern, SafeguardJson *builder)
 {
-  SafeguardSummaryParts parts = safeguard_answer_summary_begin_kept (builder);
+  SafeguardSummaryParts parts = safeguard_answer_summary_begin_with_headline (builder);
 
   parts.provisional = concern >= SAFEGUARD_LEADS_TO_SIGN;
   if (parts.provisional && !request->danger.is_named)

@@ -43,9 +43,10 @@ is_needed (const SafeguardNode *node, const char *id)
   return FALSE;
 }
 
-/* The places of the group @id in the seats or rights that start at @rule. */
+/* Adds each reference to the group @id in the seats or rights that start at @rule, so that they are
+ * left out with the group. */
 static void
-add_places (Units *units, const SafeguardNode *rule, const char *id)
+add_group_references (Units *units, const SafeguardNode *rule, const char *id)
 {
   for (; rule != NULL; rule = rule->next)
     {
@@ -85,8 +86,8 @@ add_governance (Units *units, const SafeguardNode *governance)
       if (is_needed (governance, node->key))
         continue;
       add_unit (units, node->key, node);
-      add_places (units, first_at (governance, "seats"), node->key);
-      add_places (units, first_at (governance, "rights"), node->key);
+      add_group_references (units, first_at (governance, "seats"), node->key);
+      add_group_references (units, first_at (governance, "rights"), node->key);
     }
 }
 

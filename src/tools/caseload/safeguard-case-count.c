@@ -436,7 +436,7 @@ find_known (const SafeguardCaseRows *self)
   guint32 known = 0;
 
   for (guint i = 0; i < SAFEGUARD_CASE_KNOWS_N; i++)
-    if (safeguard_case_rows_know (self, (SafeguardCaseKnows)i))
+    if (safeguard_case_rows_has_fields_for (self, (SafeguardCaseKnows)i))
       known |= 1u << i;
 
   return known;

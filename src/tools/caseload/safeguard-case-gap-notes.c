@@ -142,7 +142,7 @@ safeguard_case_rows_list_limits (const SafeguardCaseRows *self,
 
   for (guint i = 0; i < G_N_ELEMENTS (columns); i++)
     if (lacks_column (self, columns[i].list, columns[i].field)
-        && safeguard_case_rows_know (self, columns[i].matters_if))
+        && safeguard_case_rows_has_fields_for (self, columns[i].matters_if))
       g_ptr_array_add (phrases, g_strdup (columns[i].phrase));
   if (lacks_first_referrals (self))
     g_ptr_array_add (phrases,

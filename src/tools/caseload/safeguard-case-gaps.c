@@ -71,7 +71,7 @@ mark_referral (const SafeguardCaseRows *self,
         referral->says |= SAFEGUARD_CASE_NOT_ASSESSED;
     }
   /* No format checks a case that is older than this. */
-  else if (safeguard_case_rows_know (self, SAFEGUARD_CASE_KNOWS_ASSESSMENTS)
+  else if (safeguard_case_rows_has_fields_for (self, SAFEGUARD_CASE_KNOWS_ASSESSMENTS)
            && (referral->from + 366 > until || (self->since != 0 && referral->from >= self->since)))
     referral->says |= SAFEGUARD_CASE_LOST;
 }
@@ -98,7 +98,7 @@ static void
 mark_enquiry (const SafeguardCaseRows *self, const GArray *rows, SafeguardCaseRow *enquiry)
 {
   if (enquiry->to != 0 || (enquiry->says & (SAFEGUARD_CASE_NOT_REQUIRED | SAFEGUARD_CASE_LOST)) != 0
-      || !safeguard_case_rows_know (self, SAFEGUARD_CASE_KNOWS_CONFERENCES))
+      || !safeguard_case_rows_has_fields_for (self, SAFEGUARD_CASE_KNOWS_CONFERENCES))
     return;
   SAFEGUARD_FOREACH_CASE_ROW (plan, rows, SAFEGUARD_CASE_PLAN)
   if (plan->from <= enquiry->from && (plan->to == 0 || plan->to > enquiry->from))

@@ -139,7 +139,7 @@ safeguard_case_rows_check_overlaps (SafeguardCaseRows *self, const SafeguardCase
 {
   check_kind (self, file, SAFEGUARD_CASE_ASSESSMENT);
   /* Without the conferences, every enquiry would appear to be still open. */
-  if (safeguard_case_rows_know (self, SAFEGUARD_CASE_KNOWS_CONFERENCES))
+  if (safeguard_case_rows_has_fields_for (self, SAFEGUARD_CASE_KNOWS_CONFERENCES))
     check_kind (self, file, SAFEGUARD_CASE_ENQUIRY);
   check_kind (self, file, SAFEGUARD_CASE_PLAN);
   check_kind (self, file, SAFEGUARD_CASE_CARE_EPISODE);

@@ -35,7 +35,7 @@ static const struct
 G_STATIC_ASSERT (G_N_ELEMENTS (things) == SAFEGUARD_CASE_KNOWS_N);
 
 void
-safeguard_case_rows_have_field (SafeguardCaseRows *self, SafeguardCaseField field)
+safeguard_case_rows_mark_field (SafeguardCaseRows *self, SafeguardCaseField field)
 {
   if (field == SAFEGUARD_CASE_N_FIELDS)
     return;
@@ -44,14 +44,14 @@ safeguard_case_rows_have_field (SafeguardCaseRows *self, SafeguardCaseField fiel
 }
 
 void
-safeguard_case_rows_have_census (SafeguardCaseRows *self)
+safeguard_case_rows_mark_census_fields (SafeguardCaseRows *self)
 {
   self->fields |= OF_THE_CENSUS;
   self->fields_of_file |= OF_THE_CENSUS;
 }
 
 gboolean
-safeguard_case_rows_know (const SafeguardCaseRows *self, SafeguardCaseKnows what)
+safeguard_case_rows_has_fields_for (const SafeguardCaseRows *self, SafeguardCaseKnows what)
 {
   return (self->fields & things[what].done) != 0;
 }
@@ -59,7 +59,7 @@ safeguard_case_rows_know (const SafeguardCaseRows *self, SafeguardCaseKnows what
 const char *
 safeguard_case_rows_get_unknown (const SafeguardCaseRows *self, SafeguardCaseKnows what)
 {
-  return (self->fields & things[what].from) != 0 && !safeguard_case_rows_know (self, what)
+  return (self->fields & things[what].from) != 0 && !safeguard_case_rows_has_fields_for (self, what)
              ? things[what].name
              : NULL;
 }

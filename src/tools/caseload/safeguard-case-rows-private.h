@@ -246,10 +246,11 @@ gboolean safeguard_case_rows_check_by (const SafeguardCaseRows *self, GError **e
 /* --- which fields the files have */
 
 /* Notes that a file has a column or element for @field. */
-void safeguard_case_rows_have_field (SafeguardCaseRows *self, SafeguardCaseField field);
+void safeguard_case_rows_mark_field (SafeguardCaseRows *self, SafeguardCaseField field);
 /* Notes every field that a children in need census would include if it had happened. */
-void safeguard_case_rows_have_census (SafeguardCaseRows *self);
-gboolean safeguard_case_rows_know (const SafeguardCaseRows *self, SafeguardCaseKnows what);
+void safeguard_case_rows_mark_census_fields (SafeguardCaseRows *self);
+gboolean safeguard_case_rows_has_fields_for (const SafeguardCaseRows *self,
+                                             SafeguardCaseKnows what);
 /* The name of the work if the files have the event that starts it, but no field for the work
  * itself. Otherwise NULL. */
 const char *safeguard_case_rows_get_unknown (const SafeguardCaseRows *self,

@@ -625,7 +625,7 @@ note_columns (SafeguardCaseRows *self, SafeguardCaseFile *file, Columns *columns
 
       if (field == SAFEGUARD_CASE_N_FIELDS)
         continue;
-      safeguard_case_rows_have_field (self, field);
+      safeguard_case_rows_mark_field (self, field);
       g_ptr_array_add (file->understood, g_strdup (safeguard_extract_field (columns->names, i)));
       g_ptr_array_add (file->understood, g_strdup (safeguard_case_field_get_name (field)));
       self->called[field] = g_ptr_array_index (file->understood, file->understood->len - 2);
@@ -772,7 +772,7 @@ begin_dataset_file (SafeguardCaseRows *self, SafeguardCaseFile *file, const Colu
   /* One column has the dates of both kinds of check. */
   if (self->called[SAFEGUARD_CASE_FIELD_HEALTH_ASSESSMENT] != NULL)
     {
-      safeguard_case_rows_have_field (self, SAFEGUARD_CASE_FIELD_DENTAL_CHECK);
+      safeguard_case_rows_mark_field (self, SAFEGUARD_CASE_FIELD_DENTAL_CHECK);
       self->called[SAFEGUARD_CASE_FIELD_DENTAL_CHECK]
           = self->called[SAFEGUARD_CASE_FIELD_HEALTH_ASSESSMENT];
     }

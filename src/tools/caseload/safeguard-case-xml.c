@@ -189,7 +189,7 @@ add_element (Reading *self, const char *name)
     element->meaning = FIELD;
   g_hash_table_insert (self->elements, element->name, element);
   note_blocks (self, element);
-  safeguard_case_rows_have_field (self->rows, element->field);
+  safeguard_case_rows_mark_field (self->rows, element->field);
   if (element->field != SAFEGUARD_CASE_N_FIELDS)
     self->rows->called[element->field] = element->name;
   if (element->field == SAFEGUARD_CASE_FIELD_REFERENCE_DAY)
@@ -197,7 +197,7 @@ add_element (Reading *self, const char *name)
   if (element->field == SAFEGUARD_CASE_FIELD_CARE_EPISODE)
     self->has_episodes_of_care = TRUE;
   if (element->meaning == A_CASE)
-    safeguard_case_rows_have_census (self->rows);
+    safeguard_case_rows_mark_census_fields (self->rows);
 
   return element;
 }

@@ -315,7 +315,8 @@ limit_to_files (const SafeguardCaseload *self,
   SafeguardDayNumber reviews = safeguard_case_rows_find_reviews (self->rows);
 
   for (guint i = 0; i < SAFEGUARD_CASE_KNOWS_N; i++)
-    if (safeguard_case_rows_know (self->rows, (SafeguardCaseKnows)i) && !untold[things[i].duty])
+    if (safeguard_case_rows_has_fields_for (self->rows, (SafeguardCaseKnows)i)
+        && !untold[things[i].duty])
       g_ptr_array_add (held, (gpointer)things[i].name);
   SAFEGUARD_FOREACH_CASE_ROW (care, rows, SAFEGUARD_CASE_CARE)
   {

@@ -22,7 +22,7 @@ typedef struct
   GPtrArray *files;
   gboolean for_report;
   const char *top;      /* the folder whose texts may be published; may be NULL */
-  const char *found_in; /* the folder that is being walked, as SafeguardOfficeFile has it */
+  const char *found_in; /* the folder that is being walked, from describe_folder() */
   guint n_tables, n_word_files, n_others;
   gint64 n_word_bytes;
   gboolean has_concern;
@@ -40,9 +40,9 @@ is_readable (const char *path)
   return g_file_test (path, G_FILE_TEST_IS_REGULAR) && g_access (path, MAY_READ) == 0;
 }
 
-/* One that cannot be opened has no path, and so is empty. */
+/* A file that cannot be opened is added without its path, so it is read as empty. */
 static void
-add_beside (Search *self, const char *path, const char *name, const char *found_in)
+add_report_attachment (Search *self, const char *path, const char *name, const char *found_in)
 {
   safeguard_office_files_add (self->files, SAFEGUARD_OFFICE_FILE_BESIDE,
                               is_readable (path) ? path : NULL, NULL, name, found_in);
@@ -107,7 +107,7 @@ add_word_file (Search *self, const char *path, const char *name, const char *fou
 }
 
 static gboolean
-is_own_page (const char *path)
+is_generated_page (const char *path)
 {
   g_autoptr (GBytes) bytes = g_str_has_suffix (path, ".html") || g_str_has_suffix (path, ".svg")
                                  ? safeguard_file_peek (path, SAFEGUARD_OFFICE_MAX_BYTES)
@@ -128,14 +128,15 @@ add_entry (const SafeguardFolderEntry *entry, gpointer data)
     add_unread (self, path, name, found_in);
   else if (entry->content != SAFEGUARD_FILE_OTHER && entry->can_read)
     add_records (self, entry, found_in);
-  else if (safeguard_office_is_temporary_file (name) || is_own_page (path))
+  else if (safeguard_office_is_temporary_file (name) || is_generated_page (path))
     self->n_others++;
   else if (safeguard_office_is_word_file (name) && !is_written)
     add_word_file (self, path, name, found_in);
-  /* No document in a subfolder is published, but the report says so of a foreword. */
+  /* Documents in subfolders are never published. A foreword there is still added, so that the
+   * report can say that it was left out. */
   else if (self->for_report && safeguard_office_is_document (name)
            && (*entry->subfolder == '\0' || is_written))
-    add_beside (self, path, name, found_in);
+    add_report_attachment (self, path, name, found_in);
   else if (has_tables (name) || (self->for_report && safeguard_office_is_json (name)))
     add_found (self, path, name, found_in);
   else if (is_written || safeguard_record_file_has_extension (name)
@@ -200,9 +201,10 @@ safeguard_office_files_find_mapping (const GPtrArray *given)
   return find_mapping (paths);
 }
 
-/* Last year's report may be kept anywhere. */
+/* Whether @path is a file whose folder may have other files for the report. Last year's report does
+ * not count, because it may be kept anywhere. */
 static gboolean
-has_neighbours (const char *path)
+needs_folder_search (const char *path)
 {
   return !g_file_test (path, G_FILE_TEST_IS_DIR) && !safeguard_office_is_report (path);
 }
@@ -246,14 +248,16 @@ count_tables (const char *path)
 static char *
 find_folder (const char *path)
 {
-  g_autofree char *folder = has_neighbours (path) ? g_path_get_dirname (path) : g_strdup (path);
+  g_autofree char *folder
+      = needs_folder_search (path) ? g_path_get_dirname (path) : g_strdup (path);
 
   return g_file_test (folder, G_FILE_TEST_IS_DIR) ? g_canonicalize_filename (folder, NULL) : NULL;
 }
 
-/* A wildcard may name a child's folder beside the records, so only one folder is the top folder. It
- * is the one that the most tables come from, among those that are not inside another. A folder that
- * is named first may be inside that of a file, as in "report office extra.csv". (transfer full) */
+/* Finds the top folder, whose texts may be published. There is only one, because a wildcard could
+ * also match a folder about a child. It is the folder with the most tables, among those that are
+ * not inside another. A folder that is named first still counts if it is only inside the folder of
+ * a named file, as in "report office extra.csv". (transfer full) */
 static char *
 find_top_folder (const char *const *paths)
 {
@@ -275,9 +279,9 @@ find_top_folder (const char *const *paths)
 
       g_ptr_array_add (folders, folder);
       g_hash_table_insert (counts, folder, GUINT_TO_POINTER (n));
-      if (!has_neighbours (*path))
+      if (!needs_folder_search (*path))
         g_hash_table_add (named, folder);
-      if (path == paths && !has_neighbours (*path))
+      if (path == paths && !needs_folder_search (*path))
         first = folder;
     }
   for (guint i = 0; i < folders->len; i++)
@@ -297,7 +301,8 @@ find_top_folder (const char *const *paths)
   return g_strdup (top);
 }
 
-/* As SafeguardOfficeFile has it. (transfer full) */
+/* The name of @folder, for SafeguardOfficeFile.folder. It starts with "./" unless it is the top
+ * folder. (transfer full) */
 static char *
 describe_folder (const Search *self, const char *folder)
 {
@@ -326,7 +331,7 @@ add_neighbours (Search *self, const char *path, GHashTable *seen)
       if (!g_hash_table_contains (seen, name)
           && (g_str_has_suffix (name, ".txt") || g_str_has_suffix (name, ".TXT")
               || safeguard_office_is_report (name) || safeguard_office_is_document (name)))
-        add_beside (self, neighbour, name, found_in);
+        add_report_attachment (self, neighbour, name, found_in);
     }
 }
 
@@ -343,7 +348,7 @@ add_all_neighbours (Search *self, const char *const *paths)
         g_hash_table_add (seen, g_strdup (file->name));
     }
   for (; *paths != NULL; paths++)
-    if (has_neighbours (*paths))
+    if (needs_folder_search (*paths))
       add_neighbours (self, *paths, seen);
 }
 

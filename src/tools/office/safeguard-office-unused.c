@@ -6,9 +6,10 @@
 
 #include "safeguard-not-used-private.h"
 
-/* One table can be read twice, as agencies and as their contributions. */
+/* The marker is not NULL if @column was used. It belongs to the place in the sheet, because one
+ * table can be read twice, as agencies and as their contributions. */
 static gconstpointer *
-find_use (SafeguardOffice *self, const SafeguardOfficeTable *table, guint column)
+find_used_marker (SafeguardOffice *self, const SafeguardOfficeTable *table, guint column)
 {
   static const char topic[] = "used";
   const gconstpointer key[]
@@ -98,10 +99,10 @@ ask_about_amounts (SafeguardOffice *self,
       answers);
 }
 
-/* Then even an empty column matters, because it may be the one that shows that nothing has ended.
- */
+/* If a table has no column for when its items ended, even an empty unused column is reported. It
+ * may be that column, and be empty because nothing has ended. */
 static gboolean
-lacks_ending (const SafeguardOfficeTable *table)
+lacks_end_date_column (const SafeguardOfficeTable *table)
 {
   static const char *const endings[][2]
       = {{"risks", "closed"}, {"disputes", "settled"}, {"policies", "reviewed"}};
@@ -123,12 +124,12 @@ check_columns (SafeguardOffice *self, const SafeguardOfficeTable *table, Safegua
     {
       Values values = {0};
 
-      if (*find_use (self, table, column->index) != NULL)
+      if (*find_used_marker (self, table, column->index) != NULL)
         continue;
       SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
         if (values.n_filled < N_SAMPLES)
           count_value (&values, table->sheet, safeguard_office_cell (row, column->index));
-      if (values.n_filled == 0 && (*column->heading == '\0' || !lacks_ending (table)))
+      if (values.n_filled == 0 && (*column->heading == '\0' || !lacks_end_date_column (table)))
         continue;
       safeguard_not_used_add_column (unused, sheet, column->heading, column->index,
                                      2 * (values.n_dates + values.n_numbers) > values.n_filled);
@@ -166,7 +167,7 @@ safeguard_office_check_unused (SafeguardOffice *self)
       /* A table that was left out is named as not read. */
       SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
         if (table->kind == NULL || table->is_left_out || is_accounted_for (self, table, column))
-          *find_use (self, table, column->index) = table;
+          *find_used_marker (self, table, column->index) = table;
     }
   for (guint i = 0; i < self->sheets->len; i++)
     if (!g_hash_table_contains (with_tables, self->sheets->pdata[i])

@@ -163,7 +163,7 @@ safeguard_report_add_asked (const SafeguardReportMaking *self)
   const SafeguardAssuranceRules *rules = safeguard_governance_peek_assurance (governance);
   g_autoptr (GArray) owed = g_array_new (FALSE, FALSE, sizeof (SafeguardYearOwed));
 
-  safeguard_year_owe_duties (&after, owed);
+  safeguard_year_add_due_duties (&after, owed);
   for (guint i = 0; rules != NULL && i < G_N_ELEMENTS (ids); i++)
     {
       SafeguardProvision *provision = safeguard_provisions_find (rules, "reports", ids[i], NULL);

@@ -22,14 +22,16 @@ typedef struct
   SafeguardDayNumber next;
   gboolean is_assumed;
   const SafeguardYearAsked *asked;
-  const char *group;      /* whose meetings meet it, if they are stored; or NULL */
+  const char *group;      /* the group that must meet, if its meetings are stored; or NULL */
   SafeguardClock *origin; /* the clock in its first period, from which the periods are counted */
 } Duty;
 
-typedef void (*TellDuty) (const Duty *duty, gpointer to);
+typedef void (*DutyFunc) (const Duty *duty, gpointer data);
 
 static gboolean
-is_asked_for (const SafeguardYearAsked *asked, SafeguardGovernance *governance, const char *holder)
+matches_filters (const SafeguardYearAsked *asked,
+                 SafeguardGovernance *governance,
+                 const char *holder)
 {
   g_autofree char *body = safeguard_year_find_body (governance, asked->group, NULL);
 
@@ -73,9 +75,9 @@ is_recorded (const SafeguardYearAsked *asked, SafeguardClock *clock)
 }
 
 static void
-put_recorded (const SafeguardYearAsked *asked,
-              const SafeguardYearStored *stored,
-              SafeguardListing *listing)
+put_stored_duties (const SafeguardYearAsked *asked,
+                   const SafeguardYearStored *stored,
+                   SafeguardListing *listing)
 {
   SafeguardTable *table
       = safeguard_year_asks_for_partnership (asked) ? get_duties (asked, stored) : NULL;
@@ -176,8 +178,8 @@ find_missed (const Duty *duty, SafeguardDayNumber since)
   return ends;
 }
 
-/* With nothing recorded, an old national date hides the partnership's own. This picks the rule
- * whose next date is first. (transfer full) */
+/* Returns the national or the local clock, whichever is due next. The duties are evaluated with no
+ * events, so an old national date would otherwise hide the partnership's own. (transfer full) */
 static SafeguardClock *
 pick_next_due (SafeguardClock *clock, SafeguardDayNumber on)
 {
@@ -199,7 +201,7 @@ pick_next_due (SafeguardClock *clock, SafeguardDayNumber on)
 
 /* There are none on a date that no rules cover. */
 static void
-for_each_duty (const SafeguardYearAsked *asked, TellDuty tell, gpointer to)
+for_each_duty (const SafeguardYearAsked *asked, DutyFunc func, gpointer data)
 {
   SafeguardYearAsked own = safeguard_year_ask_about_meetings (asked);
   g_autoptr (SafeguardPolicy) policy = safeguard_year_get_policy (&own, asked->on, NULL);
@@ -235,8 +237,8 @@ for_each_duty (const SafeguardYearAsked *asked, TellDuty tell, gpointer to)
 
       gboolean is_past = duty.next == 0 && safeguard_year_step_of_clock (clock).due != 0;
 
-      if (!is_past && !is_recorded (asked, clock) && is_asked_for (asked, governance, holder))
-        tell (&duty, to);
+      if (!is_past && !is_recorded (asked, clock) && matches_filters (asked, governance, holder))
+        func (&duty, data);
     }
 }
 
@@ -298,7 +300,7 @@ safeguard_year_list_missed_meetings (const SafeguardYearAsked *asked, SafeguardD
 }
 
 void
-safeguard_year_tell_missed_meetings (const SafeguardYearAsked *asked, GPtrArray *lines)
+safeguard_year_report_missed_meetings (const SafeguardYearAsked *asked, GPtrArray *lines)
 {
   g_autoptr (GPtrArray) texts = safeguard_year_list_missed_meetings (asked, 0);
 
@@ -320,14 +322,14 @@ safeguard_year_list_duties (const SafeguardYearAsked *asked)
   SafeguardListing *listing = safeguard_listing_new ("duties", "Duties during the year", columns);
 
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, asked->records->counted)
-    put_recorded (asked, stored, listing);
+    put_stored_duties (asked, stored, listing);
   for_each_duty (asked, put_duty, listing);
 
   return listing;
 }
 
 static void
-owe_duty (const Duty *duty, gpointer owed)
+add_due_duty (const Duty *duty, gpointer owed)
 {
   if (!duty->is_assumed)
     safeguard_year_owe (
@@ -338,7 +340,7 @@ owe_duty (const Duty *duty, gpointer owed)
 }
 
 void
-safeguard_year_owe_duties (const SafeguardYearAsked *asked, GArray *owed)
+safeguard_year_add_due_duties (const SafeguardYearAsked *asked, GArray *owed)
 {
-  for_each_duty (asked, owe_duty, owed);
+  for_each_duty (asked, add_due_duty, owed);
 }

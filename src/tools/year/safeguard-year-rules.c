@@ -210,7 +210,7 @@ safeguard_year_find_owed (const SafeguardYearAsked *asked)
   safeguard_year_owe_incidents (asked, owed);
   safeguard_year_owe_disputes (asked, owed);
   safeguard_year_owe_stored (asked, owed);
-  safeguard_year_owe_duties (asked, owed);
+  safeguard_year_add_due_duties (asked, owed);
 
   return owed;
 }
