@@ -113,15 +113,17 @@ put_group (const Table *self, guint group, gboolean counts_unbudgeted)
         = safeguard_statement_get_budget (outlook->book, group, outlook->year, &sum.budget);
   if (unused != NULL)
     sum.forecast = safeguard_pence_add (sum.forecast, unused->forecast);
-  if (has_own || unused != NULL || (sum.n_headings > 0 && sum.n_headings < self->n_headings))
+
+  gboolean is_part_of_total = sum.n_headings > 0 && sum.n_headings < self->n_headings;
+  gboolean has_own_forecast = unused != NULL && (unused->forecast > 0 || unused->typed != NULL);
+
+  if (has_own || unused != NULL || is_part_of_total)
     put_row (self,
              (Row){.id = heading->id,
                    .kind = "subtotal",
                    .name = name,
                    .counts_unbudgeted = counts_unbudgeted,
-                   .line = unused != NULL && (unused->forecast > 0 || unused->typed != NULL)
-                               ? unused
-                               : NULL},
+                   .line = has_own_forecast ? unused : NULL},
              sum);
 
   return sum;

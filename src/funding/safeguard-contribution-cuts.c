@@ -83,21 +83,25 @@ report_notice (SafeguardOutlook *self, const SafeguardFundCut *cut, const Words 
                             "due", due, "when", when != NULL ? when : "");
 }
 
-/* The statement reports a lower pledge in its own year. This covers notices and later years. */
+/* Reports a cut that may break a standstill, which is an agreement to keep contributions level. */
 static void
 report_standstill (SafeguardOutlook *self, const SafeguardFundCut *cut, const Words *words)
 {
   const GArray *ends = self->funding->standstill.ends;
   SafeguardDayNumber begins = safeguard_financial_year_begin (cut->year);
 
-  if ((cut->notified == 0 && cut->year == self->year) || ends->len == 0
-      || !safeguard_fund_ruling_has_standstill (self->statement)
-      || begins > g_array_index (ends, SafeguardStandstillEnd, ends->len - 1).day)
+  /* The statement has its own finding for a lower pledge in its year. */
+  if (cut->notified == 0 && cut->year == self->year)
     return;
-  report (self,
-          begins <= g_array_index (ends, SafeguardStandstillEnd, 0).day
-              ? "cut-in-standstill"
-              : "cut-perhaps-in-standstill",
+  if (ends->len == 0 || !safeguard_fund_ruling_has_standstill (self->statement))
+    return;
+
+  SafeguardDayNumber earliest_end = g_array_index (ends, SafeguardStandstillEnd, 0).day;
+  SafeguardDayNumber latest_end = g_array_index (ends, SafeguardStandstillEnd, ends->len - 1).day;
+
+  if (begins > latest_end)
+    return;
+  report (self, begins <= earliest_end ? "cut-in-standstill" : "cut-perhaps-in-standstill",
           safeguard_funding_cite (self->funding, "standstill"), words);
 }
 

@@ -99,16 +99,18 @@ read_sides (const SafeguardMappedColumns *columns,
       = *safeguard_mapped_columns_get (columns, row, columns->mapping->credit) == '\0'
         && *safeguard_mapped_columns_get (columns, row, columns->mapping->debit) == '\0';
 
-  if (is_blank || (credit.pence != 0 && debit.pence != 0))
+  if (is_blank)
     return safeguard_mapped_columns_refuse (
         columns, row, SAFEGUARD_ERROR_NOT_PENCE, -1,
-        is_blank ? "Enter the amount in the debit or credit column, or add a rule to the "
-                   "mapping to leave the row out."
-                 : "Keep the amount in only one column, or split it into two rows. Then "
-                   "import the extract again.",
-        error,
-        is_blank ? "the row has no amount in the debit or credit column"
-                 : "the row has an amount in both the debit and credit columns");
+        "Enter the amount in the debit or credit column, or add a rule to the "
+        "mapping to leave the row out.",
+        error, "the row has no amount in the debit or credit column");
+  if (credit.pence != 0 && debit.pence != 0)
+    return safeguard_mapped_columns_refuse (
+        columns, row, SAFEGUARD_ERROR_NOT_PENCE, -1,
+        "Keep the amount in only one column, or split it into two rows. Then "
+        "import the extract again.",
+        error, "the row has an amount in both the debit and credit columns");
   out->written = credit.pence - debit.pence;
 
   return credit.pence != 0 ? read_minus (columns, row, &credit, TRUE, out, error)

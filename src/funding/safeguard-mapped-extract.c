@@ -11,7 +11,7 @@
 #define MAX_ROWS 500000
 
 static gboolean
-says_nothing (const char *text)
+is_blank_or_zero (const char *text)
 {
   SafeguardPounds pounds;
 
@@ -45,7 +45,7 @@ safeguard_mapped_columns_skips (const SafeguardMappedColumns *self, const Safegu
   if (repeats_headings (self, row))
     return TRUE;
   for (guint i = 0; i < row->n_held; i++)
-    if (!says_nothing (row->held[i]))
+    if (!is_blank_or_zero (row->held[i]))
       return FALSE;
 
   return TRUE;
@@ -73,6 +73,23 @@ has_refunds (const SafeguardMappedExtract *self)
   return n_out > 0 && n_back <= n_out;
 }
 
+/* How to correct a mapping that reads money in as money out. */
+static const char *
+advise_on_signs (const SafeguardMappedColumns *columns)
+{
+  gboolean has_amount_column = columns->mapping->amount >= 0;
+
+  if (!has_amount_column)
+    return "swap 'debit' and 'credit' under 'columns'";
+  if (columns->direction >= 0)
+    return "check the column that says which way the money goes";
+  if (columns->mapping->in_is_negative)
+    return "change 'money-in: negative' to 'money-in: positive'";
+
+  return "put 'money-in: negative' in the mapping, or give the in/out "
+         "column as 'direction' under 'columns'";
+}
+
 /* What to put in the mapping if @row really goes the other way from its rule, and what to put if
  * the signs are misread. (transfer full) */
 static char *
@@ -88,15 +105,11 @@ advise_on_direction (const SafeguardMappedColumns *columns, const SafeguardMappe
       "copy's 'when'. If %s, %s.",
       row->refund ? "it is a refund" : "the income was reversed", position + 1,
       row->refund ? "in" : "out", row->refund ? "it is a payment" : "it is a receipt",
-      mapping->amount < 0       ? "swap 'debit' and 'credit' under 'columns'"
-      : columns->direction >= 0 ? "check the column that says which way the money goes"
-      : mapping->in_is_negative ? "change 'money-in: negative' to 'money-in: positive'"
-                                : "put 'money-in: negative' in the mapping, or give the in/out "
-                                  "column as 'direction' under 'columns'");
+      advise_on_signs (columns));
 }
 
 static void
-settle_refund (SafeguardMappedExtract *self, SafeguardMappedRow *row, gboolean plain)
+settle_refund (SafeguardMappedExtract *self, SafeguardMappedRow *row, gboolean signs_look_right)
 {
   if (safeguard_node_get (row->rule->then, "heading") == NULL
       || safeguard_node_get (row->rule->then, "commitment") != NULL)
@@ -107,7 +120,7 @@ settle_refund (SafeguardMappedExtract *self, SafeguardMappedRow *row, gboolean p
                                    "payment, and add a rule to the mapping to leave the row out.");
       return;
     }
-  if (plain || row->taken_back || row->rule->money == SAFEGUARD_MONEY_IN)
+  if (signs_look_right || row->taken_back || row->rule->money == SAFEGUARD_MONEY_IN)
     return;
 
   g_autofree char *remedy = advise_on_direction (&self->columns, row);
@@ -139,7 +152,7 @@ has_reversals (const SafeguardMappedExtract *self)
 }
 
 static void
-settle_reversal (SafeguardMappedExtract *self, SafeguardMappedRow *row, gboolean plain)
+settle_reversal (SafeguardMappedExtract *self, SafeguardMappedRow *row, gboolean signs_look_right)
 {
   if (safeguard_node_get (row->rule->then, "purpose") != NULL
       || safeguard_node_get (row->rule->then, "spend-by") != NULL)
@@ -150,7 +163,7 @@ settle_reversal (SafeguardMappedExtract *self, SafeguardMappedRow *row, gboolean
                                    "grant, and add a rule to the mapping to leave the row out.");
       return;
     }
-  if (plain || row->taken_back || row->rule->money == SAFEGUARD_MONEY_OUT)
+  if (signs_look_right || row->taken_back || row->rule->money == SAFEGUARD_MONEY_OUT)
     return;
 
   g_autofree char *remedy = advise_on_direction (&self->columns, row);
@@ -164,14 +177,14 @@ settle_reversal (SafeguardMappedExtract *self, SafeguardMappedRow *row, gboolean
 static void
 settle_refunds (SafeguardMappedExtract *self)
 {
-  gboolean plain = has_refunds (self), are_reversals = has_reversals (self);
+  gboolean are_refunds = has_refunds (self), are_reversals = has_reversals (self);
 
   for (guint i = 0; i < self->rows->len; i++)
     {
       SafeguardMappedRow *row = &g_array_index (self->rows, SafeguardMappedRow, i);
 
       if (row->refund && row->issue == NULL)
-        settle_refund (self, row, plain);
+        settle_refund (self, row, are_refunds);
       else if (row->reversal)
         settle_reversal (self, row, are_reversals);
     }
@@ -188,7 +201,7 @@ clear_row (SafeguardMappedRow *row)
 }
 
 static gboolean
-reject_number (const SafeguardMappedExtract *self, GError **error)
+reject_too_many_rows (const SafeguardMappedExtract *self, GError **error)
 {
   SafeguardPlace place = {safeguard_extract_get_name (self->extract), 0, 0, NULL};
   g_autofree char *message = g_strdup_printf (
@@ -213,7 +226,7 @@ read_rows (SafeguardMappedExtract *self, GError **error)
       if (safeguard_mapped_columns_skips (&self->columns, row))
         continue;
       if (self->rows->len == MAX_ROWS)
-        return reject_number (self, error);
+        return reject_too_many_rows (self, error);
       safeguard_mapped_row_read (&mapped, &self->columns, row);
       safeguard_mapped_extract_settle_hidden (self, &mapped);
       g_array_append_val (self->rows, mapped);

@@ -14,11 +14,12 @@ safeguard_book_find_proposal (const SafeguardBook *book, gint year)
   const SafeguardFundAct *uplift = safeguard_plans_find (book->plans, SAFEGUARD_FUND_UPLIFT_AGREED,
                                                          SAFEGUARD_NO_CONTRIBUTOR, year);
 
-  return uplift != NULL
-                 && (proposal == NULL
-                     || safeguard_moment_compare (&proposal->moment, &uplift->moment) <= 0)
-             ? uplift
-             : proposal;
+  if (uplift == NULL)
+    return proposal;
+  if (proposal == NULL)
+    return uplift;
+
+  return safeguard_moment_compare (&proposal->moment, &uplift->moment) <= 0 ? uplift : proposal;
 }
 
 static gboolean
@@ -204,11 +205,10 @@ find_before (SafeguardOutlook *self, gint year)
       else
         {
           before[i] = all[i].paid;
-          doubt
-              = all[i].paid > 0
-                    ? (is_running ? unpromised : NULL)
-                    : (earlier[i].amount > 0 || is_safeguarding_partner (self->funding, i) ? missing
-                                                                                           : NULL);
+          if (all[i].paid > 0)
+            doubt = is_running ? unpromised : NULL;
+          else if (earlier[i].amount > 0 || is_safeguarding_partner (self->funding, i))
+            doubt = missing;
         }
       if (doubt != NULL)
         g_string_append_printf (doubt, "%s%s", doubt->len > 0 ? ", " : "",

@@ -75,16 +75,21 @@ differ (const char *a, const char *b)
   return a != NULL && b != NULL && !g_str_equal (a, b);
 }
 
-/* Two rows from one bank account are two payments, whatever they look like. */
+/* See "Duplicates" in doc/reference/fund.md. */
 static gboolean
-are_told_apart (const SafeguardFundAct *a, const SafeguardFundAct *b)
+are_separate_payments (const SafeguardFundAct *a, const SafeguardFundAct *b)
 {
-  gboolean notes_differ = a->note_hash != 0 && b->note_hash != 0 && a->note_hash != b->note_hash;
-  gboolean is_one_source = a->source_hash != 0 && a->source_hash == b->source_hash;
+  gboolean both_have_notes = a->note_hash != 0 && b->note_hash != 0;
 
-  return notes_differ || is_one_source || differ (a->review, b->review)
-         || differ (a->grant, b->grant) || differ (a->target, b->target)
-         || differ (a->purpose, b->purpose);
+  if (both_have_notes && a->note_hash != b->note_hash)
+    return TRUE;
+
+  /* Two rows from one bank account are two payments, whatever they look like. */
+  if (a->source_hash != 0 && a->source_hash == b->source_hash)
+    return TRUE;
+
+  return differ (a->review, b->review) || differ (a->grant, b->grant)
+         || differ (a->target, b->target) || differ (a->purpose, b->purpose);
 }
 
 static gboolean
@@ -101,7 +106,7 @@ is_duplicate (const Entry *same, guint n, guint position)
   const SafeguardFundAct *a = pair[0].act, *b = pair[1].act;
   gboolean has_same_number = a->note_has_number && a->note_hash == b->note_hash;
 
-  if (are_told_apart (a, b))
+  if (are_separate_payments (a, b))
     return FALSE;
   if (n == 2)
     return are_within (pair, MAX_DAYS) || has_same_number;

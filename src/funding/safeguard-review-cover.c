@@ -27,16 +27,23 @@ report_holding (SafeguardOutlook *self, guint position, SafeguardHolding holding
   g_autofree char *minimum = safeguard_pence_to_text (least);
   g_autofree char *difference
       = safeguard_pence_to_text (safeguard_pence_add (least, -holding.pence));
+  gboolean may_be_below_minimum = !is_known || holding.pence < least;
 
-  if (least > 0 && (!is_known || holding.pence < least))
+  if (least > 0 && may_be_below_minimum)
     safeguard_outlook_report (self, RESERVE,
                               is_known ? "reserve-below-minimum" : "reserve-minimum-unchecked",
                               reserve->citations, "reserve", name, "pence", pence, "minimum",
                               minimum, "difference", difference);
-  if (holding.is_overdrawn || (reserve->outside && is_known))
-    safeguard_outlook_report (self, RESERVE,
-                              is_known ? "reserve-kept-outside" : "reserve-holding-unknown", NULL,
-                              "reserve", name, "pence", pence);
+
+  /* After a drawing above the recorded holding, the holding is not known. See "Reserves" in
+   * doc/reference/fund.md. */
+  if (holding.is_overdrawn)
+    safeguard_outlook_report (self, RESERVE, "reserve-holding-unknown", NULL, "reserve", name,
+                              "pence", pence);
+  else if (reserve->outside && is_known)
+    safeguard_outlook_report (self, RESERVE, "reserve-kept-outside", NULL, "reserve", name, "pence",
+                              pence);
+
   if (holding.is_recorded && position >= safeguard_funding_count_listed_reserves (self->funding))
     safeguard_outlook_report (self, RESERVE, "reserve-has-no-rule", NULL, "reserve", name);
 }

@@ -49,20 +49,23 @@ apply_carried (Running *self,
                gint64 spent)
 {
   SafeguardYearEnd *end = &self->end;
-  gint64 ours = end->calculated;
-  gint64 held = safeguard_pence_add (ours, -end->unconfirmed);
+  gint64 calculated = end->calculated;
+  gint64 held = safeguard_pence_add (calculated, -end->unconfirmed);
   gint64 carried = MAX (safeguard_statement_get_carried (book, last->year), -G_MAXINT64);
   gint64 added = safeguard_pence_add (self->stated, carried);
   gint64 on_opening = safeguard_pence_add (
-      safeguard_pence_add (ours, safeguard_pence_add (spent, -income)), carried);
-  gboolean is_whole
-      = self->has_entries && get_distance (carried, ours) < get_distance (added, ours);
+      safeguard_pence_add (calculated, safeguard_pence_add (spent, -income)), carried);
+  gboolean is_closing_balance
+      = self->has_entries && get_distance (carried, calculated) < get_distance (added, calculated);
 
   self->sum = safeguard_pence_add (self->sum, carried);
-  if (self->has_entries
-      && (carried == ours || last->value == ours || added == ours || self->sum == ours))
+
+  gboolean matches_as_balance = carried == calculated || last->value == calculated;
+  gboolean matches_as_addition = added == calculated || self->sum == calculated;
+
+  if (self->has_entries && (matches_as_balance || matches_as_addition))
     {
-      self->stated = ours;
+      self->stated = calculated;
       end->agrees = TRUE;
       return;
     }
@@ -75,15 +78,24 @@ apply_carried (Running *self,
       return;
     }
   end->agrees = carried == safeguard_pence_add (income, -spent);
-  end->entered = is_whole ? carried : added;
-  self->stated = is_whole && !end->agrees ? ours : added;
+  end->entered = is_closing_balance ? carried : added;
+  self->stated = is_closing_balance && !end->agrees ? calculated : added;
   if (end->agrees)
     return;
 
+  /* A closing balance is only checked. It does not replace the calculated one. */
+  if (is_closing_balance)
+    {
+      end->differs = TRUE;
+      return;
+    }
+
+  gboolean is_first_balance = !end->is_known && carried >= 0;
+  gboolean surplus_exceeds_income = carried > 0 && carried > income && added > held;
+  gboolean deficit_exceeds_spending = carried < 0 && -carried > spent && added < held;
+
   /* An amount that the year could not have produced is money from before the records began. */
-  if (!is_whole
-      && ((!end->is_known && carried >= 0) || (carried > 0 && carried > income && added > held)
-          || (carried < 0 && -carried > spent && added < held)))
+  if (is_first_balance || surplus_exceeds_income || deficit_exceeds_spending)
     {
       end->balance = added;
       end->unconfirmed = 0;
@@ -91,7 +103,7 @@ apply_carried (Running *self,
       end->agrees = !end->is_known || !self->has_entries;
     }
   /* An addition counts as it was entered, unless that would lose a year that was not carried. */
-  else if (!is_whole && added == on_opening)
+  else if (added == on_opening)
     {
       end->balance = added;
       end->unconfirmed = safeguard_pence_add (added, -held);
