@@ -169,19 +169,29 @@ add_notice (const SafeguardAudit *self,
   safeguard_summary_add_notice (parts, notice);
 }
 
+/* What the audit needs before a return can be graded, or NULL. */
+static const char *
+name_missing_lists (const SafeguardAudit *self)
+{
+  gboolean has_grades = self->scheme->grades->len > 0;
+
+  if (self->scheme->standards->len == 0)
+    return has_grades ? "standards" : "standards and grades";
+
+  return has_grades ? NULL : "grades";
+}
+
 static void
 add_notices (const SafeguardAudit *self, SafeguardSummaryParts *parts)
 {
-  gboolean has_standards = self->scheme->standards->len > 0;
+  const char *missing = name_missing_lists (self);
 
-  if (self->signed_off == NULL && (!has_standards || self->scheme->grades->len == 0))
+  if (self->signed_off == NULL && missing != NULL)
     g_ptr_array_add (
         parts->notices,
         g_strdup_printf ("No grades can be recorded yet. Correct the event 'opened' to list the "
                          "audit's %s.",
-                         has_standards                   ? "grades"
-                         : self->scheme->grades->len > 0 ? "standards"
-                                                         : "standards and grades"));
+                         missing));
   add_notice (self, self->returns, is_unasked, "No request is recorded for the return from", parts);
   if (self->signed_off == NULL)
     return;

@@ -366,6 +366,14 @@ apply (Reader *self, SafeguardAuditAgency *agency, SafeguardEvent *event, Safegu
   return TRUE;
 }
 
+static gboolean
+is_anything_awaited (const SafeguardAuditAgency *agency)
+{
+  gboolean is_return_awaited = agency->request.received == NULL && agency->request.excused == NULL;
+
+  return is_return_awaited || agency->open_evidence->len > 0;
+}
+
 /* Why @event cannot change anything for @agency, or NULL if it can. */
 static const char *
 find_no_effect (const SafeguardAudit *self,
@@ -387,10 +395,7 @@ find_no_effect (const SafeguardAudit *self,
                  ? "the return had already been received"
                  : NULL;
     case SAFEGUARD_AUDIT_EXCUSED:
-      return (request->received != NULL || request->excused != NULL)
-                     && agency->open_evidence->len == 0
-                 ? "no return or evidence was awaited on its date"
-                 : NULL;
+      return is_anything_awaited (agency) ? NULL : "no return or evidence was awaited on its date";
     case SAFEGUARD_AUDIT_MODERATED:
       return request->received == NULL ? "no return had been received by its date" : NULL;
     default:
@@ -570,8 +575,15 @@ safeguard_audit_find_grade (const SafeguardAudit *self,
   const SafeguardAuditGrade *moderated
       = safeguard_audit_scheme_find_grade (self->scheme, rating->moderated);
 
-  /* Both point into one array, where a later grade is lower. */
-  return moderated == NULL || (rating->is_revised && own > moderated) ? own : moderated;
+  if (moderated == NULL)
+    return own;
+
+  /* If a later return changes a moderated grade, the lower one counts until it is moderated again.
+   * Both point into one array, where a later grade is lower. */
+  if (rating->is_revised && own > moderated)
+    return own;
+
+  return moderated;
 }
 
 gboolean

@@ -237,11 +237,17 @@ find_data_controller (SafeguardGovernance *self, const char *said)
   SafeguardProvision *rule
       = safeguard_provisions_find (self->assurance, "information", "controller", NULL);
   const char *const *who = rule != NULL ? safeguard_provision_get_values (rule, "who") : NULL;
+  gboolean has_one_controller = who != NULL && who[0] != NULL && who[1] == NULL;
 
-  return who != NULL && who[0] != NULL && who[1] == NULL && has_words (said, "controller", "")
-                 && has_words ("designated data controller", said, ASKING_WORDS)
-             ? who[0]
-             : NULL;
+  if (!has_one_controller)
+    return NULL;
+
+  /* The text must have "controller", and can have the rest of that title. */
+  if (has_words (said, "controller", "")
+      && has_words ("designated data controller", said, ASKING_WORDS))
+    return who[0];
+
+  return NULL;
 }
 
 static const char *
@@ -407,11 +413,18 @@ names_recipient (const SafeguardGovernance *self, const SafeguardRight *right, c
   g_auto (GStrv) parts = g_strsplit (spaced, " to ", 2);
   gboolean has_object = g_strv_length (parts) == 2;
   const char *recipient = has_object ? parts[1] : said;
+  gboolean is_in_note
+      = has_words (right->note, recipient, NEUTRAL_WORDS)
+        || has_words (right->note, name_kind_of_recipient (recipient), NEUTRAL_WORDS);
 
-  return (has_words (right->note, recipient, NEUTRAL_WORDS)
-          || has_words (right->note, name_kind_of_recipient (recipient), NEUTRAL_WORDS))
-         && (!has_object || g_str_has_prefix (parts[0], right->act)
-             || is_word_for (right->matter, parts[0]) || means_agency (self, parts[0]));
+  if (!is_in_note)
+    return FALSE;
+  if (!has_object)
+    return TRUE;
+
+  /* The words before "to" must be the right's act, its matter or an agency. */
+  return g_str_has_prefix (parts[0], right->act) || is_word_for (right->matter, parts[0])
+         || means_agency (self, parts[0]);
 }
 
 /* "the chief executive of a partner", where the matter is a partner and the note is "its Chair or
@@ -443,9 +456,14 @@ match_matter (const SafeguardGovernance *self, const char *act, const char *said
     {
       const SafeguardRight *right = g_ptr_array_index (rights, i);
 
-      if (right->matter != NULL && (act == NULL || safeguard_act_means (act, right->act))
-          && (match.id == NULL || !safeguard_matter_means (match.id, right->matter))
-          && fits (self, right, said))
+      if (right->matter == NULL)
+        continue;
+      if (act != NULL && !safeguard_act_means (act, right->act))
+        continue;
+      /* Another word for the matter that was already found is not a second match. */
+      if (match.id != NULL && safeguard_matter_means (match.id, right->matter))
+        continue;
+      if (fits (self, right, said))
         match_add (&match, right->matter);
     }
 

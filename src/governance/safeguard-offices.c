@@ -78,7 +78,7 @@ safeguard_offices_first (const SafeguardGovernance *self, const char *id)
 }
 
 static gboolean
-fills (const SafeguardGovernance *self, const char *agency, const char *id)
+is_agency_of_member (const SafeguardGovernance *self, const char *agency, const char *id)
 {
   const SafeguardSeat *seat
       = safeguard_governance_find_seat ((SafeguardGovernance *)self, id, NULL);
@@ -91,7 +91,7 @@ safeguard_offices_are_one (const SafeguardGovernance *self, const char *id, cons
 {
   return strcmp (id, other) == 0
          || (strcmp (safeguard_offices_first (self, id), safeguard_offices_first (self, other)) == 0
-             && !fills (self, id, other) && !fills (self, other, id));
+             && !is_agency_of_member (self, id, other) && !is_agency_of_member (self, other, id));
 }
 
 const SafeguardSeat *
@@ -145,7 +145,7 @@ safeguard_offices_list_names (const SafeguardGovernance *self)
 }
 
 static const char *
-know_id (gconstpointer policy, const char *id)
+find_known_id (gconstpointer policy, const char *id)
 {
   const SafeguardGovernance *self = policy;
   SafeguardGovernance *governance = (SafeguardGovernance *)self;
@@ -167,11 +167,11 @@ safeguard_offices_look_up (const SafeguardGovernance *self, const char *said, Sa
       && !safeguard_token_is (who->kind, SAFEGUARD_TOKEN_LOCAL))
     *out = (SafeguardCalled){0};
   else
-    safeguard_organisation_look_up (who, know_id, self, out);
+    safeguard_organisation_look_up (who, find_known_id, self, out);
 }
 
 static gboolean
-is_printed_so (const char *name, const char *plain)
+has_plain_name (const char *name, const char *plain)
 {
   g_autofree char *own = name != NULL ? make_plain (name) : NULL;
 
@@ -189,17 +189,17 @@ find_printed (const SafeguardGovernance *self, const char *said)
     {
       const SafeguardBody *body = g_ptr_array_index (self->bodies, i);
 
-      if (is_printed_so (body->name, plain))
+      if (has_plain_name (body->name, plain))
         return body->id;
     }
   for (guint i = 0; actors[i] != NULL; i++)
-    if (is_printed_so (safeguard_actors_name (self->actors, actors[i]), plain))
+    if (has_plain_name (safeguard_actors_name (self->actors, actors[i]), plain))
       return actors[i];
   for (guint i = 0; i < self->seats->len; i++)
     {
       const SafeguardSeat *seat = g_ptr_array_index (self->seats, i);
 
-      if (is_printed_so (seat->name, plain))
+      if (has_plain_name (seat->name, plain))
         return seat->id;
     }
 
@@ -209,24 +209,29 @@ find_printed (const SafeguardGovernance *self, const char *said)
 /* Tries the packs' names, then national names, then matching initials, then posts that imply an
  * agency, and lastly a guess. */
 static char *
-work_out (const SafeguardGovernance *self, const char *said, gboolean guess)
+resolve_name (const SafeguardGovernance *self, const char *said, gboolean guess)
 {
   g_autoptr (SafeguardNames) names = safeguard_offices_list_names (self);
   const char *found = safeguard_names_find_called (names, said, FALSE);
   SafeguardCalled called;
 
   safeguard_offices_look_up (self, said, &called);
+
+  /* A post such as "midwife" only implies its agency. */
+  gboolean is_named_directly = called.id != NULL && !called.leads_to;
+  gboolean implies_agency = called.id != NULL && called.leads_to;
+
   if (found == NULL && called.id == NULL)
     found = find_printed (self, said);
-  if (found == NULL && (called.id == NULL || called.leads_to))
+  if (found == NULL && !is_named_directly)
     found = guess ? safeguard_names_understand (names, said)
                   : safeguard_names_find_called (names, said, TRUE);
   /* A member called "Children's Social Care" belongs to that agency. */
-  if (found != NULL && called.id != NULL && !called.leads_to && fills (self, called.id, found))
+  if (found != NULL && is_named_directly && is_agency_of_member (self, called.id, found))
     return g_strdup (called.id);
   if (found != NULL)
     return g_strdup (found);
-  if (called.id != NULL && (guess || !called.leads_to))
+  if (is_named_directly || (guess && implies_agency))
     return g_strdup (called.id);
   if (!guess || called.of_elsewhere || called.or_name != NULL)
     return g_strdup (said);
@@ -238,16 +243,16 @@ work_out (const SafeguardGovernance *self, const char *said, gboolean guess)
 }
 
 static char *
-understand (const SafeguardGovernance *self, const char *said, gboolean guess)
+resolve_name_cached (const SafeguardGovernance *self, const char *said, gboolean guess)
 {
   SafeguardUnderstood *understood = guess ? self->said_bodies : self->called_bodies;
   char *found;
 
-  if (know_id (self, said) != NULL)
+  if (find_known_id (self, said) != NULL)
     return g_strdup (said);
   if (!safeguard_understood_recall (understood, said, &found))
     {
-      found = work_out (self, said, guess);
+      found = resolve_name (self, said, guess);
       safeguard_understood_keep (understood, said, found);
     }
 
@@ -257,11 +262,11 @@ understand (const SafeguardGovernance *self, const char *said, gboolean guess)
 char *
 safeguard_offices_understand (const SafeguardGovernance *self, const char *said)
 {
-  return understand (self, said, TRUE);
+  return resolve_name_cached (self, said, TRUE);
 }
 
 char *
 safeguard_offices_find_called (const SafeguardGovernance *self, const char *said)
 {
-  return understand (self, said, FALSE);
+  return resolve_name_cached (self, said, FALSE);
 }

@@ -171,9 +171,16 @@ safeguard_rights_acts_for (const SafeguardGovernance *self, const char *id, cons
 {
   const char *one = own_id (self, id), *other = own_id (self, holder);
 
-  return safeguard_offices_are_one (self, one, other) || is_led_by (self, other, one)
-         || is_led_by (self, one, other) || sits_for (self, id, other, acts_for_its_agency)
-         || (strcmp (other, "safeguarding-partners") == 0 && is_the_partners (self, id));
+  if (safeguard_offices_are_one (self, one, other))
+    return TRUE;
+
+  /* An organisation and its lead each act for the other. */
+  if (is_led_by (self, other, one) || is_led_by (self, one, other))
+    return TRUE;
+  if (sits_for (self, id, other, acts_for_its_agency))
+    return TRUE;
+
+  return strcmp (other, "safeguarding-partners") == 0 && is_the_partners (self, id);
 }
 
 /* A right of the relevant agencies belongs to each of them. */
@@ -304,18 +311,30 @@ nearness (const SafeguardRight *right, const char *act, const char *matter)
   return (strcmp (right->act, act) == 0 ? 2 : 0) + (g_strcmp0 (right->matter, matter) == 0 ? 1 : 0);
 }
 
+/* Whether @right lets @body act, whatever its dates. A ban or a gap grants nothing. */
+static gboolean
+is_granted_to (const SafeguardGovernance *self, const SafeguardRight *right, const char *body)
+{
+  if (body == NULL || right->forbidden || right->gap != NULL)
+    return FALSE;
+
+  return find_holder (self, right->bodies, body) != NULL;
+}
+
 static SafeguardRightGround
-judge_right (const SafeguardGovernance *self,
-             const SafeguardRight *right,
-             const char *body,
-             SafeguardDayNumber day,
-             SafeguardRightFound *out)
+evaluate_right (const SafeguardGovernance *self,
+                const SafeguardRight *right,
+                const char *body,
+                SafeguardDayNumber day,
+                SafeguardRightFound *out)
 {
   if (!safeguard_right_is_in_time (right, day))
-    return right->from <= day && body != NULL && !right->forbidden && right->gap == NULL
-                   && find_holder (self, right->bodies, body) != NULL
-               ? SAFEGUARD_RIGHT_ENDED
-               : SAFEGUARD_RIGHT_SILENT;
+    {
+      gboolean has_ended = right->from <= day;
+
+      return has_ended && is_granted_to (self, right, body) ? SAFEGUARD_RIGHT_ENDED
+                                                            : SAFEGUARD_RIGHT_SILENT;
+    }
   if (right->bodies[0] == NULL)
     return right->gap != NULL ? SAFEGUARD_RIGHT_OPEN : SAFEGUARD_RIGHT_HELD;
   if (right->forbidden)
@@ -378,7 +397,7 @@ safeguard_rights_judge (const SafeguardGovernance *self,
       if (!safeguard_right_is_about (self->assurance, right, act, matter))
         continue;
       near = nearness (right, act, matter);
-      found.ground = judge_right (self, right, body, day, &found);
+      found.ground = evaluate_right (self, right, body, day, &found);
       if (found.ground < out->ground || (found.ground == out->ground && near > nearest))
         {
           *out = found;

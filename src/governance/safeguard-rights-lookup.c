@@ -115,9 +115,11 @@ find_matter_of (const SafeguardGovernance *self, const char *act, const char *sa
     {
       const SafeguardRight *right = right_at (self, i);
 
-      if (right->matter == NULL || right->act == NULL
-          || (act != NULL && !safeguard_act_means (act, right->act))
-          || !has_every_word (right->matter, said))
+      if (right->matter == NULL || right->act == NULL)
+        continue;
+      if (act != NULL && !safeguard_act_means (act, right->act))
+        continue;
+      if (!has_every_word (right->matter, said))
         continue;
       if (found != NULL && strcmp (found, right->matter) != 0)
         return NULL;
@@ -131,10 +133,10 @@ find_matter_of (const SafeguardGovernance *self, const char *act, const char *sa
 typedef char *(*UnderstandFunc) (const SafeguardGovernance *self, const char *said);
 
 static char *
-understand (const SafeguardGovernance *self,
-            SafeguardUnderstood *understood,
-            const char *said,
-            UnderstandFunc find)
+find_cached (const SafeguardGovernance *self,
+             SafeguardUnderstood *understood,
+             const char *said,
+             UnderstandFunc find)
 {
   char *found;
 
@@ -150,7 +152,7 @@ understand (const SafeguardGovernance *self,
 char *
 safeguard_rights_understand_act (const SafeguardGovernance *self, const char *said)
 {
-  return understand (self, self->said_acts, said, find_act);
+  return find_cached (self, self->said_acts, said, find_act);
 }
 
 static char *
@@ -238,10 +240,15 @@ describe_rights (const SafeguardGovernance *self, const char *body)
     {
       const SafeguardRight *right = g_ptr_array_index (list, i);
 
-      g_string_append_printf (
-          text, "%s%s%s%s%s%s", i > 0 ? "; " : "", right->forbidden ? "not " : "", right->act,
-          right->matter != NULL ? " " : "", right->matter != NULL ? right->matter : "",
-          safeguard_right_is_suggested (right) ? " (suggested)" : "");
+      if (i > 0)
+        g_string_append (text, "; ");
+      if (right->forbidden)
+        g_string_append (text, "not ");
+      g_string_append (text, right->act);
+      if (right->matter != NULL)
+        g_string_append_printf (text, " %s", right->matter);
+      if (safeguard_right_is_suggested (right))
+        g_string_append (text, " (suggested)");
     }
   if (list->len > most)
     g_string_append_printf (text, "; and %u more", list->len - most);
@@ -256,23 +263,23 @@ safeguard_rights_require (const SafeguardGovernance *self,
                           const char *matter,
                           GError **error)
 {
-  gboolean of_acts = !is_known (self, TRUE, act);
-  g_auto (GStrv) words = NULL;
-  g_autofree char *said = NULL;
-  const char *name;
+  gboolean is_act_unknown = !is_known (self, TRUE, act);
 
-  if (!of_acts && is_known (self, FALSE, matter))
+  if (!is_act_unknown && is_known (self, FALSE, matter))
     return TRUE;
 
-  words = safeguard_right_words (of_acts);
-  said = body != NULL ? describe_rights (self, body) : NULL;
-  name = body != NULL ? safeguard_assurance_rules_body_name (self->assurance, body) : "";
+  const char *unknown = is_act_unknown ? act : matter;
+  g_auto (GStrv) words = safeguard_right_words (is_act_unknown);
+  g_autofree char *rights = body != NULL ? describe_rights (self, body) : NULL;
+  g_autofree char *hint = NULL;
+
+  if (rights != NULL)
+    hint = g_strdup_printf (". The rules for %s are: %s",
+                            safeguard_assurance_rules_body_name (self->assurance, body), rights);
   safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_MATTER, NULL,
-                       find_nearest (self, of_acts, of_acts ? act : matter, words),
-                       "libsafeguard includes no rule about the %s '%.60s'%s%s%s%s",
-                       of_acts ? "action" : "matter", of_acts ? act : matter,
-                       said != NULL ? ". The rules for " : "", said != NULL ? name : "",
-                       said != NULL ? " are: " : "", said != NULL ? said : "");
+                       find_nearest (self, is_act_unknown, unknown, words),
+                       "libsafeguard includes no rule about the %s '%.60s'%s",
+                       is_act_unknown ? "action" : "matter", unknown, hint != NULL ? hint : "");
 
   return FALSE;
 }

@@ -107,10 +107,14 @@ add_members (const SafeguardGovernance *self, const SafeguardBody *body, GPtrArr
       const SafeguardSeat *seat = g_ptr_array_index (self->seats, i);
       const char *klass = safeguard_seat_get_class (seat);
 
-      if (safeguard_seat_is_of (seat, body->id))
-        g_string_append_printf (
-            text, "%s%s%s%s%s", n++ > 0 ? "; " : "", seat->name != NULL ? seat->name : seat->id,
-            klass != NULL ? " (" : "", klass != NULL ? klass : "", klass != NULL ? ")" : "");
+      if (!safeguard_seat_is_of (seat, body->id))
+        continue;
+      if (n > 0)
+        g_string_append (text, "; ");
+      g_string_append (text, seat->name != NULL ? seat->name : seat->id);
+      if (klass != NULL)
+        g_string_append_printf (text, " (%s)", klass);
+      n++;
     }
   if (n > 0)
     add_role (out, g_strconcat ("members-of-", body->id, NULL), g_strdup (text->str), of, NULL,

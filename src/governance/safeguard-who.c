@@ -131,12 +131,24 @@ is_of_agency (const Who *who, const char *holder)
 
 /* "who chairs it is not said"; NULL without a gap. */
 static const char *
-say_gap (const SafeguardGovernance *self, const char *gap)
+describe_gap (const SafeguardGovernance *self, const char *gap)
 {
   return gap != NULL ? safeguard_gaps_says (self->gaps, gap) : NULL;
 }
 
 /* --- who sits there */
+
+static gboolean
+has_member (const Who *who, const SafeguardSeat *seat)
+{
+  if (who->body != NULL)
+    return safeguard_seat_is_of (seat, who->id) && seat->standing != SAFEGUARD_STANDING_PROPOSED
+           && seat->standing != SAFEGUARD_STANDING_ONE_OF_SEVERAL;
+
+  /* @who is not a group, so it must be the member itself or the member's agency. */
+  return safeguard_offices_are_one (who->governance, seat->id, who->id)
+         || g_strcmp0 (seat->agency, who->own) == 0;
+}
 
 /* A group's or agency's members, or a member and any others with its name. (transfer container) */
 static GPtrArray *
@@ -150,15 +162,7 @@ list_seats (const Who *who)
 
       if (who->body != NULL && who->body->no_meeting)
         break;
-
-      gboolean is_its = who->body != NULL
-                            ? safeguard_seat_is_of (seat, who->id)
-                                  && seat->standing != SAFEGUARD_STANDING_PROPOSED
-                                  && seat->standing != SAFEGUARD_STANDING_ONE_OF_SEVERAL
-                            : safeguard_offices_are_one (who->governance, seat->id, who->id)
-                                  || g_strcmp0 (seat->agency, who->own) == 0;
-
-      if (is_its)
+      if (has_member (who, seat))
         g_ptr_array_add (list, (gpointer)seat);
     }
 
@@ -190,7 +194,7 @@ write_seat (const SafeguardGovernance *self, const SafeguardSeat *seat, Safeguar
   safeguard_json_add_text (builder, "note", seat->note);
   safeguard_json_add_texts (builder, "deputies",
                             seat->deputies != NULL ? (const char *const *)seat->deputies : none);
-  safeguard_json_add_text (builder, "open", say_gap (self, seat->gap));
+  safeguard_json_add_text (builder, "open", describe_gap (self, seat->gap));
   safeguard_json_add_list (builder, "citations", seat->citations, safeguard_citation_write);
   safeguard_json_end_object (builder);
 }
@@ -332,7 +336,7 @@ write_right (const Who *who, const SafeguardRight *right, SafeguardJson *builder
   safeguard_json_begin_object (builder);
   safeguard_right_write (self->assurance, right, builder);
   safeguard_json_add_text (builder, "may", answers[found.ground]);
-  safeguard_json_add_text (builder, "open", say_gap (self, right->gap));
+  safeguard_json_add_text (builder, "open", describe_gap (self, right->gap));
   safeguard_json_add_text (builder, "note", right->note);
   safeguard_json_add_list (builder, "citations", right->citations, safeguard_citation_write);
   safeguard_json_end_object (builder);
@@ -378,7 +382,7 @@ write_rights (const Who *who, const char *id, const char *name, SafeguardJson *b
 /* An agency's duties are listed under the agency, not a post. Joint duties are listed under whoever
  * acts for all. */
 static gboolean
-owes_for (const Who *who, const char *holder)
+has_duties_of (const Who *who, const char *holder)
 {
   const SafeguardActors *actors = who->governance->actors;
   const char *own = safeguard_actors_find (actors, holder, NULL);
@@ -394,7 +398,7 @@ owes_for (const Who *who, const char *holder)
 }
 
 static void
-begin_debt (const Who *who,
+begin_duty (const Who *who,
             const char *kind,
             const char *id,
             const char *name,
@@ -413,7 +417,7 @@ begin_debt (const Who *who,
 }
 
 static gboolean
-is_met_by (const Who *who, const char *clock)
+is_meeting_timescale (const Who *who, const char *clock)
 {
   return who->body != NULL && who->body->meets != NULL
          && g_strv_contains ((const char *const *)who->body->meets, clock);
@@ -428,7 +432,7 @@ has_ended (const SafeguardGovernance *self, const SafeguardTimescaleRule *rule)
 
 /* Whether its fixed due date was more than a year ago. */
 static gboolean
-is_past (const SafeguardGovernance *self, const SafeguardTimescaleRule *rule)
+is_long_past (const SafeguardGovernance *self, const SafeguardTimescaleRule *rule)
 {
   return rule->limit.unit == SAFEGUARD_UNIT_DAY
          && (SafeguardDayNumber)rule->limit.count + DAYS_OF_A_YEAR
@@ -436,15 +440,24 @@ is_past (const SafeguardGovernance *self, const SafeguardTimescaleRule *rule)
 }
 
 static gboolean
-owes_clock (const Who *who, const SafeguardTimescaleRule *rule)
+has_duty (const Who *who, const SafeguardTimescaleRule *rule)
 {
   const SafeguardGovernance *self = who->governance;
 
-  return rule->kind == SAFEGUARD_TIMESCALE_KIND_DUTY
-         && (is_met_by (who, rule->id) || (rule->holder != NULL && owes_for (who, rule->holder)))
-         && !is_past (self, rule)
-         && (!has_ended (self, rule)
-             || safeguard_assurance_rules_find_open_rhythm (self->assurance, rule) != NULL);
+  if (rule->kind != SAFEGUARD_TIMESCALE_KIND_DUTY)
+    return FALSE;
+
+  gboolean is_responsible = is_meeting_timescale (who, rule->id)
+                            || (rule->holder != NULL && has_duties_of (who, rule->holder));
+
+  if (!is_responsible || is_long_past (self, rule))
+    return FALSE;
+
+  /* A group still meets after its fixed frequency ends, if the rules leave open how often. */
+  if (has_ended (self, rule))
+    return safeguard_assurance_rules_find_open_rhythm (self->assurance, rule) != NULL;
+
+  return TRUE;
 }
 
 /* Two rules with the same holder, date and completing event are one duty. */
@@ -454,10 +467,14 @@ is_duplicate (const SafeguardTimescaleRule *rule, SafeguardTimescales *timescale
   for (guint i = 0; rule->limit.unit == SAFEGUARD_UNIT_DAY && i < position; i++)
     {
       const SafeguardTimescaleRule *other = safeguard_timescales_peek_nth (timescales, i);
+      gboolean has_same_date
+          = other->limit.unit == SAFEGUARD_UNIT_DAY && other->limit.count == rule->limit.count;
 
-      if (other->kind == rule->kind && other->limit.unit == SAFEGUARD_UNIT_DAY
-          && other->limit.count == rule->limit.count && g_strcmp0 (other->holder, rule->holder) == 0
-          && other->met_by[0] != NULL
+      if (other->kind != rule->kind || !has_same_date)
+        continue;
+      if (g_strcmp0 (other->holder, rule->holder) != 0)
+        continue;
+      if (other->met_by[0] != NULL
           && g_strv_contains ((const char *const *)rule->met_by, other->met_by[0]))
         return TRUE;
     }
@@ -465,27 +482,27 @@ is_duplicate (const SafeguardTimescaleRule *rule, SafeguardTimescales *timescale
   return FALSE;
 }
 
-/* Writes either its own duties, or those that it has for others. @told gets their ids. */
+/* Writes either its own duties, or those that it has for others. @written gets their ids. */
 static void
-write_clocks (const Who *who, gboolean for_others, GHashTable *told, SafeguardJson *builder)
+write_clocks (const Who *who, gboolean for_others, GHashTable *written, SafeguardJson *builder)
 {
   SafeguardTimescales *timescales = who->governance->assurance->timescales;
 
   for (guint i = 0; i < safeguard_timescales_get_n (timescales); i++)
     {
       const SafeguardTimescaleRule *rule = safeguard_timescales_peek_nth (timescales, i);
-      gboolean own = is_met_by (who, rule->id) || g_strcmp0 (rule->holder, who->id) == 0
+      gboolean own = is_meeting_timescale (who, rule->id) || g_strcmp0 (rule->holder, who->id) == 0
                      || g_strcmp0 (rule->holder, who->own) == 0;
 
-      if (own == for_others || !owes_clock (who, rule) || is_duplicate (rule, timescales, i))
+      if (own == for_others || !has_duty (who, rule) || is_duplicate (rule, timescales, i))
         continue;
 
       gboolean ended = has_ended (who->governance, rule);
       g_autofree char *limit
           = ended ? g_strdup ("frequency not stated") : safeguard_timescale_rule_say_rhythm (rule);
 
-      g_hash_table_add (told, rule->id);
-      begin_debt (who, "clock", rule->id, rule->name, own ? NULL : rule->holder, builder);
+      g_hash_table_add (written, rule->id);
+      begin_duty (who, "clock", rule->id, rule->name, own ? NULL : rule->holder, builder);
       safeguard_json_add_text (builder, "limit", limit);
       safeguard_json_add_list (builder, "citations", rule->citations, safeguard_citation_write);
       safeguard_json_end_object (builder);
@@ -493,12 +510,12 @@ write_clocks (const Who *who, gboolean for_others, GHashTable *told, SafeguardJs
 }
 
 static gboolean
-is_listed (SafeguardProvision *provision, GHashTable *told)
+is_listed (SafeguardProvision *provision, GHashTable *written)
 {
   const char *const *clocks = safeguard_provision_get_values (provision, "clocks");
 
   for (guint i = 0; clocks != NULL && clocks[i] != NULL; i++)
-    if (g_hash_table_contains (told, clocks[i]))
+    if (g_hash_table_contains (written, clocks[i]))
       return TRUE;
 
   return FALSE;
@@ -520,7 +537,7 @@ is_by (const Who *who, SafeguardProvision *provision)
 
 /* Reports, submissions and audits whose timescales have not been listed. */
 static void
-write_provided (const Who *who, const char *section, GHashTable *told, SafeguardJson *builder)
+write_provided (const Who *who, const char *section, GHashTable *written, SafeguardJson *builder)
 {
   g_autoptr (GPtrArray) list = safeguard_provisions_list (who->governance->assurance, section);
 
@@ -530,9 +547,9 @@ write_provided (const Who *who, const char *section, GHashTable *told, Safeguard
       const char *per = safeguard_provision_get_value (provision, "per");
       g_autofree char *limit = per != NULL ? g_strconcat ("each ", per, NULL) : NULL;
 
-      if (!is_by (who, provision) || is_listed (provision, told))
+      if (!is_by (who, provision) || is_listed (provision, written))
         continue;
-      begin_debt (who, section, provision->id, provision->name, NULL, builder);
+      begin_duty (who, section, provision->id, provision->name, NULL, builder);
       safeguard_json_add_text (builder, "limit", limit);
       safeguard_json_add_list (builder, "citations", provision->citations,
                                safeguard_citation_write);
@@ -569,11 +586,11 @@ write_responsibilities (const Who *who, gboolean by_itself, SafeguardJson *build
 
       if (safeguard_provision_is_role (provision) || is_named_in (who, provision) != by_itself)
         continue;
-      begin_debt (who, "responsibilities", provision->id, provision->name, NULL, builder);
+      begin_duty (who, "responsibilities", provision->id, provision->name, NULL, builder);
       safeguard_json_add_text (builder, "limit", NULL);
       safeguard_json_add_text (
           builder, "open",
-          say_gap (who->governance, safeguard_provision_get_value (provision, "gap")));
+          describe_gap (who->governance, safeguard_provision_get_value (provision, "gap")));
       safeguard_json_add_list (builder, "citations", provision->citations,
                                safeguard_citation_write);
       safeguard_json_end_object (builder);
@@ -581,18 +598,18 @@ write_responsibilities (const Who *who, gboolean by_itself, SafeguardJson *build
 }
 
 static void
-write_owed (const Who *who, SafeguardJson *builder)
+write_duties (const Who *who, SafeguardJson *builder)
 {
   static const char *const sections[] = {"reports", "submissions", "audits"};
-  g_autoptr (GHashTable) told = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GHashTable) written = g_hash_table_new (g_str_hash, g_str_equal);
 
   safeguard_json_begin_list (builder, "owes");
   /* List its own purpose first, so that the agency's duties do not hide it. */
-  write_clocks (who, FALSE, told, builder);
+  write_clocks (who, FALSE, written, builder);
   write_responsibilities (who, TRUE, builder);
-  write_clocks (who, TRUE, told, builder);
+  write_clocks (who, TRUE, written, builder);
   for (guint i = 0; i < G_N_ELEMENTS (sections); i++)
-    write_provided (who, sections[i], told, builder);
+    write_provided (who, sections[i], written, builder);
   write_responsibilities (who, FALSE, builder);
   safeguard_json_end_array (builder);
 }
@@ -689,22 +706,33 @@ sum_up_members (const Who *who, const char *const *members)
   return g_strconcat (gaps->len > 0 ? "includes " : "", names, NULL);
 }
 
+/* The part of the summary after the name, or NULL. (transfer full) */
+static char *
+describe_role (const Who *who, const GPtrArray *seats, const char *const *members)
+{
+  const SafeguardGovernance *self = who->governance;
+
+  if (who->body != NULL)
+    return sum_up_body (who, seats);
+  if (who->seat != NULL)
+    return sum_up_seat (who, seats);
+  if (members[0] != NULL)
+    return sum_up_members (who, members);
+  if (is_partner (who))
+    return g_strdup ("one of the safeguarding partners");
+  if (find_agency (who) != NULL)
+    return g_strdup (has_partners (self) ? "a relevant agency" : "one of the board's agencies");
+
+  return g_strdup (safeguard_actors_get_note (self->actors, who->own));
+}
+
 /* "the Safeguarding Executive: 5 seats" */
 static char *
 sum_up (const Who *who, const GPtrArray *seats, const char *const *members)
 {
-  const SafeguardGovernance *self = who->governance;
-  const char *note = safeguard_actors_get_note (self->actors, who->own);
-  g_autofree char *what
-      = who->body != NULL    ? sum_up_body (who, seats)
-        : who->seat != NULL  ? sum_up_seat (who, seats)
-        : members[0] != NULL ? sum_up_members (who, members)
-        : is_partner (who)   ? g_strdup ("one of the safeguarding partners")
-        : find_agency (who) != NULL
-            ? g_strdup (has_partners (self) ? "a relevant agency" : "one of the board's agencies")
-            : g_strdup (note);
+  g_autofree char *what = describe_role (who, seats, members);
 
-  return g_strconcat (name_of (self, who->id), what != NULL ? ": " : NULL, what, NULL);
+  return g_strconcat (name_of (who->governance, who->id), what != NULL ? ": " : NULL, what, NULL);
 }
 
 const char *
@@ -713,16 +741,21 @@ safeguard_who_find_chair (const SafeguardGovernance *self, const SafeguardBody *
   const char *chair = body->chair;
   SafeguardRightFound found = {.ground = SAFEGUARD_RIGHT_HELD};
 
-  if (chair != NULL)
-    safeguard_rights_judge (self, chair, "chair", body->id, safeguard_layers_get_on (self->layers),
-                            &found);
+  if (chair == NULL)
+    return NULL;
 
-  return found.ground == SAFEGUARD_RIGHT_ENDED
-                 || (found.ground == SAFEGUARD_RIGHT_OPEN
-                     && ((const SafeguardRight *)self->assurance->rights->pdata[found.right])->from
-                            != 0)
-             ? NULL
-             : chair;
+  safeguard_rights_judge (self, chair, "chair", body->id, safeguard_layers_get_on (self->layers),
+                          &found);
+  if (found.ground == SAFEGUARD_RIGHT_ENDED)
+    return NULL;
+  if (found.ground != SAFEGUARD_RIGHT_OPEN)
+    return chair;
+
+  /* A gap that starts on a date ends the named chair's term, as when the arrangements name a chair
+   * only for the first year. */
+  const SafeguardRight *right = self->assurance->rights->pdata[found.right];
+
+  return right->from != 0 ? NULL : chair;
 }
 
 /* The groups that it replaced, and those that replaced it. */
@@ -761,7 +794,7 @@ write_body (const Who *who, SafeguardJson *builder)
                            body->reports_to != NULL ? name_of (self, body->reports_to) : NULL);
   safeguard_json_add_text (builder, "members_in_words", body->members);
   safeguard_json_add_boolean (builder, "quorum_held", body->quorum->table != NULL);
-  safeguard_json_add_text (builder, "open", say_gap (self, body->gap));
+  safeguard_json_add_text (builder, "open", describe_gap (self, body->gap));
   write_succession (who, builder);
 }
 
@@ -795,7 +828,7 @@ find_note (const Who *who)
 
 /* Says that the list of agencies is incomplete, if the rest are in another document. */
 static void
-write_open_of_agencies (const SafeguardGovernance *self, SafeguardJson *builder)
+write_agencies_gap (const SafeguardGovernance *self, SafeguardJson *builder)
 {
   g_autoptr (GPtrArray) gaps = g_ptr_array_new_with_free_func (g_object_unref);
 
@@ -879,7 +912,7 @@ write_who (const Who *who, SafeguardJson *builder)
   if (who->body != NULL)
     write_body (who, builder);
   else if (strcmp (who->own, "relevant-agencies") == 0)
-    write_open_of_agencies (self, builder);
+    write_agencies_gap (self, builder);
   safeguard_json_add_integer (builder, "places", count_places (seats));
   write_leads (who, builder);
   write_delegation (who, builder);
@@ -896,7 +929,7 @@ write_who (const Who *who, SafeguardJson *builder)
   /* A partner cannot make a joint decision alone. */
   if (is_partner (who))
     write_rights (who, PARTNERS, "decides_together", builder);
-  write_owed (who, builder);
+  write_duties (who, builder);
   safeguard_json_add_list (builder, "citations", citations, safeguard_citation_write);
   safeguard_json_end_object (builder);
 }
@@ -1026,7 +1059,7 @@ describe_agency_of_post (const Who *who, const char *said)
 }
 
 static gboolean
-is_called_so (SafeguardGovernance *self, const char *said)
+is_known_name (SafeguardGovernance *self, const char *said)
 {
   g_autofree char *id = safeguard_offices_find_called (self, said);
   const Who who = look_up (self, id);
@@ -1102,7 +1135,7 @@ safeguard_who_write (SafeguardGovernance *self,
   who.asked = asked;
 
   /* An exact match in the definitions comes before a guess. */
-  if (!is_called_so (self, said) && find_called (self, MEETINGS, said) == NULL
+  if (!is_known_name (self, said) && find_called (self, MEETINGS, said) == NULL
       && safeguard_who_write_defined (self->layers, said, builder))
     return TRUE;
   if (who.body != NULL || who.seat != NULL || who.actor)
@@ -1110,7 +1143,7 @@ safeguard_who_write (SafeguardGovernance *self,
       g_autofree char *matched
           = safeguard_phrase_fill ("who-matched", "name", name_of (self, id), (char *)NULL);
 
-      who.matched = asked == NULL && !is_called_so (self, said) ? matched : NULL;
+      who.matched = asked == NULL && !is_known_name (self, said) ? matched : NULL;
       write_who (&who, builder);
       return TRUE;
     }
