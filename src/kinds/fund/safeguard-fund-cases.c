@@ -21,16 +21,21 @@ find_event (const Case *self,
             const char *test,
             const SafeguardMoment *moment)
 {
-  for (guint i = self->events != NULL ? self->events->len : 0; i-- > 0;)
+  gboolean has_not_happened = moment != NULL && moment->day == 0;
+
+  if (self->events == NULL || has_not_happened)
+    return NULL;
+
+  for (guint i = self->events->len; i-- > 0;)
     {
       SafeguardEvent *event = self->events->pdata[i];
 
-      if (g_str_equal (safeguard_event_get_event_type (event), safeguard_fund_type_text (type))
-          && (test == NULL
-              || g_strcmp0 (safeguard_event_peek_particular (event, "test"), test) == 0)
-          && (moment == NULL
-              || (moment->day != 0
-                  && safeguard_moment_compare (safeguard_event_peek_moment (event), moment) == 0)))
+      if (!g_str_equal (safeguard_event_get_event_type (event), safeguard_fund_type_text (type)))
+        continue;
+      if (test != NULL && g_strcmp0 (safeguard_event_peek_particular (event, "test"), test) != 0)
+        continue;
+      if (moment == NULL
+          || safeguard_moment_compare (safeguard_event_peek_moment (event), moment) == 0)
         return event;
     }
 

@@ -194,23 +194,31 @@ clear_move (gpointer move)
 }
 
 static gboolean
-owes (const SafeguardFundRuling *statement, int contributor)
+has_unpaid_promise (const SafeguardFundRuling *statement, int contributor)
 {
   return safeguard_accounts_get_unpaid (statement->book->accounts, contributor) > 0;
 }
 
 static void
-check_meaning (const SafeguardFundRuling *statement,
-               const SafeguardFundAct *act,
-               Move move,
-               GArray *moves)
+add_if_moved (const SafeguardFundRuling *statement,
+              const SafeguardFundAct *act,
+              Move move,
+              GArray *moves)
 {
   guint i = 0;
 
-  if (move.then == move.now || (act->moment.day > statement->day && act->type != SAFEGUARD_FUND_DUE)
-      || !(safeguard_fund_ruling_is_recent (statement, act) || owes (statement, move.then)
-           || owes (statement, move.now)))
+  if (move.then == move.now)
     return;
+
+  /* A later entry does not count yet, except for `due`, whose date is the due date. */
+  if (act->moment.day > statement->day && act->type != SAFEGUARD_FUND_DUE)
+    return;
+
+  /* An entry from before last year gets a warning only while either payer has an unpaid promise. */
+  if (!safeguard_fund_ruling_is_recent (statement, act)
+      && !has_unpaid_promise (statement, move.then) && !has_unpaid_promise (statement, move.now))
+    return;
+
   while (i < moves->len
          && (g_array_index (moves, Move, i).now != move.now
              || !g_str_equal (g_array_index (moves, Move, i).meant, move.meant)))
@@ -260,7 +268,7 @@ list_moves (const Replay *self, const SafeguardFundRuling *statement, const Safe
       g_hash_table_iter_init (&iter, entry->meanings);
       while (g_hash_table_iter_next (&iter, &id, &meant))
         if (meant != NULL)
-          check_meaning (
+          add_if_moved (
               statement, act,
               (Move){meant, find_account (fund, accounts, meant),
                      act->shares != NULL ? find_account (fund, accounts, id) : act->contributor},

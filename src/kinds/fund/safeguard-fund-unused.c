@@ -48,8 +48,14 @@ is_repeat (GHashTable *latest, const SafeguardFundAct *act)
   else if (act->type == SAFEGUARD_FUND_CORRECTED)
     g_hash_table_remove_all (latest);
 
-  return last != NULL && last->type == act->type && last->pence == act->pence && act->forecast < 0
-         && last->index == act->index && last->moment.day <= act->moment.day;
+  if (last == NULL || last->type != act->type)
+    return FALSE;
+
+  gboolean has_same_figures = last->pence == act->pence && last->index == act->index;
+  gboolean gives_forecast = act->forecast >= 0;
+  gboolean is_backdated = act->moment.day < last->moment.day;
+
+  return has_same_figures && !gives_forecast && !is_backdated;
 }
 
 /* A fund lasts for years, so only this financial year's events get a notice. */
@@ -78,6 +84,9 @@ safeguard_unused_events_check_fund (SafeguardResult *result, const SafeguardFund
   for (guint i = 0; i < fund->acts->len; i++)
     {
       const SafeguardFundAct *act = fund->acts->pdata[i];
+      gboolean needs_promise
+          = act->type == SAFEGUARD_FUND_DUE
+            || (act->type == SAFEGUARD_FUND_CONTRIBUTION_REQUESTED && !has_shares);
       const char *reason = NULL;
 
       if (act->type != SAFEGUARD_FUND_DUE
@@ -85,8 +94,7 @@ safeguard_unused_events_check_fund (SafeguardResult *result, const SafeguardFund
         continue;
       if (is_repeat (latest, act))
         reason = "it repeats an earlier entry";
-      else if ((act->type == SAFEGUARD_FUND_DUE
-                || (act->type == SAFEGUARD_FUND_CONTRIBUTION_REQUESTED && !has_shares))
+      else if (needs_promise
                && !g_hash_table_contains (promised, GINT_TO_POINTER (act->contributor)))
         reason = "the record has no promise from that contributor";
       if (reason != NULL && safeguard_day_number_get_financial_year (act->moment.day) == year)
