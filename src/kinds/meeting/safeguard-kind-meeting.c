@@ -38,7 +38,7 @@ reject (SafeguardEvent *event, GError *failure, gpointer evaluation)
 }
 
 static gboolean
-says_nobody_attended (const SafeguardContext *context)
+is_recorded_as_unattended (const SafeguardContext *context)
 {
   SafeguardEvent *opened = safeguard_meeting_events_find (
       safeguard_history_get_events (context->history), SAFEGUARD_MEETING_OPENED);
@@ -75,7 +75,7 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
           = asked != NULL ? safeguard_moment_from_date_time (asked) : meeting->moment;
 
       meeting->is_attendance_unknown
-          = meeting->attendees->len == 0 && !says_nobody_attended (context);
+          = meeting->attendees->len == 0 && !is_recorded_as_unattended (context);
       safeguard_result_take_part (
           result, safeguard_meeting_ruling_new_sitting (meeting, asked != NULL ? &at : NULL));
     }
@@ -111,13 +111,13 @@ add_step (const SafeguardContext *context,
 {
   g_autoptr (SafeguardFields) fields
       = safeguard_meeting_describe (context, safeguard_meeting_event_types[type], NULL);
-  g_autoptr (SafeguardFields) own
-      = fields != NULL && (type == SAFEGUARD_MEETING_ARRIVED || type == SAFEGUARD_MEETING_LEFT)
-            ? offer_people (fields, safeguard_result_get_meeting (result)->meeting)
-            : NULL;
+  g_autoptr (SafeguardFields) with_people = NULL;
 
-  if (fields != NULL)
-    safeguard_result_add_step (result, out, own != NULL ? own : fields, NULL);
+  if (fields == NULL)
+    return;
+  if (type == SAFEGUARD_MEETING_ARRIVED || type == SAFEGUARD_MEETING_LEFT)
+    with_people = offer_people (fields, safeguard_result_get_meeting (result)->meeting);
+  safeguard_result_add_step (result, out, with_people != NULL ? with_people : fields, NULL);
 }
 
 static void

@@ -107,9 +107,10 @@ read_attendee (SafeguardFileReader *self, const SafeguardNode *entry, GError **e
     g_hash_table_add (self->skipped, (gpointer)(is_seat ? field : entry));
 
   /* A result can name the agency or the seat, but never the person. */
+  gboolean can_be_named = field != NULL && (is_seat || is_agency);
+
   return self->recover (self->data, field != NULL ? field : entry,
-                        field != NULL && (is_seat || is_agency) ? field->text : "an attendee",
-                        error);
+                        can_be_named ? field->text : "an attendee", error);
 }
 
 gboolean
@@ -161,6 +162,24 @@ safeguard_meeting_read_items (SafeguardFileReader *self, const SafeguardNode *fi
   return safeguard_issue_log_check (self->log, error);
 }
 
+static gboolean
+import_vote_or_meeting (SafeguardAreaRecord *record,
+                        SafeguardFileReader *reader,
+                        const SafeguardNode *root,
+                        GError **error)
+{
+  gboolean is_vote
+      = safeguard_node_get (root, "decision") != NULL || safeguard_node_get (root, "votes") != NULL;
+
+  if (is_vote)
+    return safeguard_vote_event_import (record, root, NULL,
+                                        safeguard_area_get_now (record->area).day, error);
+
+  return safeguard_meeting_read_file (reader, root, error)
+         && safeguard_meeting_read_items (reader, root, error)
+         && safeguard_meeting_import (record, root, NULL, error);
+}
+
 gboolean
 safeguard_meeting_convert (SafeguardAreaRecord *record, const char *text, GError **error)
 {
@@ -174,16 +193,10 @@ safeguard_meeting_convert (SafeguardAreaRecord *record, const char *text, GError
 
   const SafeguardNode *root = safeguard_document_get_root (document);
   const SafeguardNode *events = safeguard_node_get (root, "events");
-  gboolean is_vote
-      = safeguard_node_get (root, "decision") != NULL || safeguard_node_get (root, "votes") != NULL;
 
   safeguard_node_is_list (events, log);
   if (!safeguard_issue_log_check (log, error)
-      || !(is_vote ? safeguard_vote_event_import (record, root, NULL,
-                                                  safeguard_area_get_now (record->area).day, error)
-                   : safeguard_meeting_read_file (&reader, root, error)
-                         && safeguard_meeting_read_items (&reader, root, error)
-                         && safeguard_meeting_import (record, root, NULL, error)))
+      || !import_vote_or_meeting (record, &reader, root, error))
     return FALSE;
   if (events != NULL)
     SAFEGUARD_NODE_FOREACH (event, events)

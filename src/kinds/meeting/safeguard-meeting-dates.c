@@ -134,9 +134,12 @@ find_moment (const Dating *self, SafeguardEvent *event, SafeguardDayNumber day)
     return is_moved ? move_to_day (at, day) : *at;
 
   /* The time of typing is the time of the business only while the meeting is going on. */
-  return is_moved || at->day > day || (at->day == day && self->is_written_up)
-             ? safeguard_moment_from_day (day)
-             : *at;
+  gboolean is_typed_afterwards = at->day > day || (at->day == day && self->is_written_up);
+
+  if (is_moved || is_typed_afterwards)
+    return safeguard_moment_from_day (day);
+
+  return *at;
 }
 
 /* Its parts were checked when it was stored, so this cannot fail. (transfer full) */

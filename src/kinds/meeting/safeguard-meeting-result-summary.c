@@ -14,7 +14,7 @@
 #define MAX_CHANGES 2
 
 static gboolean
-is_to_notify (SafeguardRuling *part)
+is_vote_on_notifying (SafeguardRuling *part)
 {
   return SAFEGUARD_IS_VOTE_RULING (part)
          && safeguard_vote_rule_is_to_notify (SAFEGUARD_VOTE_RULING (part)->vote->rule);
@@ -38,16 +38,18 @@ safeguard_meeting_count_motions (SafeguardResult *result)
   return n;
 }
 
-/* A vote on notifying comes before the quorum until its step is done. One that went against
- * notifying gives way to any other. */
+/* The part that gives the headline is the first of these:
+ * - a vote on notifying an incident whose next step is not done, unless it went against notifying
+ * - a vote against notifying whose reasons are not recorded yet
+ * - the quorum, or any vote that a later one has not replaced */
 static SafeguardRuling *
-find_lead (const GPtrArray *parts)
+find_headline_part (const GPtrArray *parts)
 {
   SafeguardRuling *against = NULL;
 
   for (guint i = 0; i < parts->len; i++)
     {
-      if (!is_to_notify (parts->pdata[i])
+      if (!is_vote_on_notifying (parts->pdata[i])
           || SAFEGUARD_VOTE_RULING (parts->pdata[i])->is_followed_up)
         continue;
       if (!g_str_equal (safeguard_vote_ruling_find_notify_step (parts->pdata[i]),
@@ -65,7 +67,7 @@ find_lead (const GPtrArray *parts)
 
 /* (transfer full) */
 static char *
-say_change (const SafeguardSitting *sitting, guint spell)
+describe_quorum_change (const SafeguardSitting *sitting, guint spell)
 {
   const SafeguardMoment *at
       = safeguard_event_peek_moment (safeguard_sitting_get_cause (sitting, spell));
@@ -93,7 +95,7 @@ add_changes (SafeguardMeetingRuling *ruling, SafeguardSummaryParts *out)
         return;
 
       g_autofree char *before = out->headline;
-      g_autofree char *change = say_change (sitting, spell);
+      g_autofree char *change = describe_quorum_change (sitting, spell);
 
       out->headline
           = g_strjoin (" ", before, n < MAX_CHANGES ? change : "This changed again later.", NULL);
@@ -175,7 +177,7 @@ explain_other_notification (const GPtrArray *votes,
 {
   guint position;
 
-  if (!is_to_notify (lead) || SAFEGUARD_VOTE_RULING (lead)->is_followed_up
+  if (!is_vote_on_notifying (lead) || SAFEGUARD_VOTE_RULING (lead)->is_followed_up
       || !g_ptr_array_find ((GPtrArray *)votes, lead, &position))
     return;
   for (guint i = 0; i < votes->len; i++)
@@ -261,7 +263,7 @@ safeguard_meeting_fill_answer (SafeguardPlan *plan)
   const GPtrArray *parts = SAFEGUARD_RULING (plan->result)->parts;
   const GPtrArray *votes = safeguard_list_peek_all (safeguard_result_get_votes (plan->result));
   gboolean is_about_vote = SAFEGUARD_IS_VOTE_RULING (plan->result->shown);
-  SafeguardRuling *lead = is_about_vote ? plan->result->shown : find_lead (parts);
+  SafeguardRuling *lead = is_about_vote ? plan->result->shown : find_headline_part (parts);
   g_autoptr (GPtrArray) rules = g_ptr_array_new_with_free_func (g_free);
   g_autoptr (GPtrArray) subjects = list_subjects (plan->result);
   guint n_motions = safeguard_meeting_count_motions (plan->result);
@@ -289,7 +291,7 @@ safeguard_meeting_fill_answer (SafeguardPlan *plan)
       safeguard_summary_parts_init (&part);
       fill_part (plan, ruling, &part);
       if (is_vote || ruling != lead)
-        add_row (&plan->answer, name, subject, &part, !is_to_notify (ruling));
+        add_row (&plan->answer, name, subject, &part, !is_vote_on_notifying (ruling));
       safeguard_summary_merge_notices (&plan->answer, &part);
       if (contains (rules, part.rule)
           || (!is_vote && SAFEGUARD_MEETING_RULING (ruling)->meeting->body->quorum->table == NULL))

@@ -72,8 +72,14 @@ find_sender (const SafeguardMeeting *meeting, const SafeguardApology *apology)
 static gboolean
 are_separate (const SafeguardOrganisation *a, const SafeguardOrganisation *b)
 {
-  return a != NULL && b != NULL && !a->is_general && !b->is_general && !g_str_equal (a->key, b->key)
-         && !safeguard_organisations_are_alike (a, b);
+  if (a == NULL || b == NULL)
+    return FALSE;
+
+  /* A general name, such as "school", could mean the other organisation. */
+  if (a->is_general || b->is_general)
+    return FALSE;
+
+  return !g_str_equal (a->key, b->key) && !safeguard_organisations_are_alike (a, b);
 }
 
 /* The same for two apologies from one member. (transfer full) */
@@ -100,11 +106,14 @@ has_attended (const SafeguardMeeting *meeting, const SafeguardApology *apology)
     {
       const SafeguardAttendee *attendee = meeting->attendees->pdata[i];
 
-      if (attendee->as == SAFEGUARD_PRESENCE_MEMBER
-          && !are_separate (sender, attendee->organisation)
-          && (apology->seat == NULL || g_strcmp0 (apology->seat, name_seat (attendee)) == 0)
-          && (apology->agency == NULL
-              || g_strcmp0 (apology->agency, safeguard_attendee_get_agency (attendee)) == 0))
+      if (attendee->as != SAFEGUARD_PRESENCE_MEMBER)
+        continue;
+      if (are_separate (sender, attendee->organisation))
+        continue;
+      if (apology->seat != NULL && g_strcmp0 (apology->seat, name_seat (attendee)) != 0)
+        continue;
+      if (apology->agency == NULL
+          || g_strcmp0 (apology->agency, safeguard_attendee_get_agency (attendee)) == 0)
         return TRUE;
     }
 
