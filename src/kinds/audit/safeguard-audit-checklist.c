@@ -21,7 +21,10 @@ typedef struct
 
 /* (transfer full) */
 static char *
-word (const Checklist *self, SafeguardAuditEventType act, const char *key, const char *agencies)
+make_label (const Checklist *self,
+            SafeguardAuditEventType act,
+            const char *key,
+            const char *agencies)
 {
   return safeguard_plan_word_step (self->plan, safeguard_audit_event_types[act], key,
                                    (const char *const[]){"{agency}", agencies, NULL});
@@ -132,7 +135,7 @@ make_group (const Checklist *self,
   g_autofree char *names = safeguard_audit_name_agencies (members);
   Group group = {.id = safeguard_item_make_id (safeguard_audit_event_types[act],
                                                is_late ? "overdue" : NULL, NULL),
-                 .label = word (self, act, is_late ? "chase-all" : "do-all", names),
+                 .label = make_label (self, act, is_late ? "chase-all" : "do-all", names),
                  .first = members->pdata[0]};
 
   if (group.first->due != last->due)
@@ -187,28 +190,35 @@ add_request (const Checklist *self,
   g_autofree char *from
       = g_strjoin (": ", request->agency->name,
                    request->standard != NULL ? request->standard->provision->name : NULL, NULL);
-  g_autofree char *to_do = word (self, act, is_late ? "chase" : "do", from);
+  g_autofree char *to_do = make_label (self, act, is_late ? "chase" : "do", from);
+  gboolean is_missing_return = is_return && safeguard_audit_request_is_open (request);
+  gboolean is_due = request->due != 0 && request->due <= self->plan->result->context.at.day;
 
   /* The headline already names the agencies whose returns are missing. */
-  self->plan->is_statement |= is_return && safeguard_audit_request_is_open (request)
-                              && request->due != 0
-                              && request->due <= self->plan->result->context.at.day;
-  self->plan->is_verdict |= is_return && safeguard_audit_request_is_open (request);
-  add_item (self, act, suffix, from, find_end (self->audit, request),
-            (SafeguardItemParts){
-                .to_do_label = to_do,
-                .section = is_return ? "Returns" : "More evidence",
-                .state = is_late ? SAFEGUARD_ITEM_STATE_OVERDUE : SAFEGUARD_ITEM_STATE_DUE,
-                .who = request->agency->name,
-                .due = request->due,
-                .clock = clock,
-                .started_by = asked,
-                .subject = request->agency->name,
-                .detail = request->standard != NULL ? request->standard->field : NULL,
-                .detail_field = "standard",
-                .group = group->id,
-                .group_label = request == group->first ? group->label : to_do,
-                .by = request == group->first ? group->by : NULL});
+  self->plan->is_statement |= is_missing_return && is_due;
+  self->plan->is_verdict |= is_missing_return;
+
+  SafeguardItemParts parts
+      = {.to_do_label = to_do,
+         .section = is_return ? "Returns" : "More evidence",
+         .state = is_late ? SAFEGUARD_ITEM_STATE_OVERDUE : SAFEGUARD_ITEM_STATE_DUE,
+         .who = request->agency->name,
+         .due = request->due,
+         .clock = clock,
+         .started_by = asked,
+         .subject = request->agency->name,
+         .detail = request->standard != NULL ? request->standard->field : NULL,
+         .detail_field = "standard",
+         .group = group->id,
+         .group_label = to_do};
+
+  /* The summary shows only the first request of a group, so that one describes them all. */
+  if (request == group->first)
+    {
+      parts.group_label = group->label;
+      parts.by = group->by;
+    }
+  add_item (self, act, suffix, from, find_end (self->audit, request), parts);
 }
 
 static void
@@ -251,7 +261,7 @@ ask_to_moderate_all (const Checklist *self)
 
   g_autofree char *names = safeguard_audit_name_agencies (ready);
 
-  return ready->len > 1 ? word (self, SAFEGUARD_AUDIT_MODERATED, "do-all", names) : NULL;
+  return ready->len > 1 ? make_label (self, SAFEGUARD_AUDIT_MODERATED, "do-all", names) : NULL;
 }
 
 static void

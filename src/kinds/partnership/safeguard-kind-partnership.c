@@ -533,46 +533,65 @@ peek_partnership (SafeguardResult *result)
   return part->partnership;
 }
 
+/* An appointment is due once the last holder has left. See "Posts" in doc/partnership.md. */
+static void
+add_appointment (SafeguardPlan *plan,
+                 SafeguardPartnership *partnership,
+                 const SafeguardTenure *term,
+                 SafeguardDayNumber today)
+{
+  SafeguardGovernance *governance = partnership->governance;
+  const SafeguardSeat *seat = safeguard_governance_find_seat (governance, term->place, NULL);
+
+  if (seat != NULL && !safeguard_seat_exists (seat, governance, today))
+    return;
+
+  g_autoptr (GPtrArray) holders
+      = safeguard_partnership_list_terms (partnership, SAFEGUARD_TERM_HOLDS, term->place, today);
+  g_autofree char *id = safeguard_item_make_id ("appointed", term->place, NULL);
+  SafeguardItemParts parts = {.id = id,
+                              .section = "Posts",
+                              .state = SAFEGUARD_ITEM_STATE_DUE,
+                              .who = "the partnership",
+                              .act = "appointed",
+                              .subject = term->place,
+                              .subject_field = "post",
+                              .stated_urgency = SAFEGUARD_URGENCY_NEXT,
+                              .citations = seat != NULL ? seat->citations : NULL};
+
+  if (holders->len > 0)
+    {
+      parts.state = SAFEGUARD_ITEM_STATE_DONE;
+      parts.done = term->from;
+      parts.stated_urgency = SAFEGUARD_URGENCY_UNKNOWN;
+    }
+  if (seat != NULL && seat->agency != NULL)
+    parts.who = safeguard_actors_name (governance->actors, seat->agency);
+  if (seat == NULL || seat->klass == SAFEGUARD_SEAT_STATUTORY)
+    parts.rank_day = today;
+  safeguard_plan_add_worded (
+      plan, "appointed",
+      (const char *[]){"{post}", safeguard_post_get_name (governance, term->place), NULL}, parts);
+}
+
 /* A post that was never recorded is unknown, not vacant. */
 static void
 add_appointments (SafeguardPlan *plan, SafeguardDayNumber today)
 {
   SafeguardPartnership *partnership = peek_partnership (plan->result);
-  SafeguardGovernance *governance = partnership->governance;
   g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
 
   for (guint i = partnership->terms->len; i-- > 0;)
     {
       const SafeguardTenure *term = partnership->terms->pdata[i];
 
-      if (term->kind != SAFEGUARD_TERM_HOLDS || !g_hash_table_add (seen, term->place))
+      if (term->kind != SAFEGUARD_TERM_HOLDS)
         continue;
 
-      const SafeguardSeat *seat = safeguard_governance_find_seat (governance, term->place, NULL);
-      g_autoptr (GPtrArray) holders = safeguard_partnership_list_terms (
-          partnership, SAFEGUARD_TERM_HOLDS, term->place, today);
-      gboolean is_filled = holders->len > 0;
-      const char *agency = seat != NULL ? seat->agency : NULL;
-      g_autofree char *id = safeguard_item_make_id ("appointed", term->place, NULL);
+      gboolean is_last_term_of_post = g_hash_table_add (seen, term->place);
 
-      if (seat != NULL && !safeguard_seat_exists (seat, governance, today))
-        continue;
-      safeguard_plan_add_worded (
-          plan, "appointed",
-          (const char *[]){"{post}", safeguard_post_get_name (governance, term->place), NULL},
-          (SafeguardItemParts){
-              .id = id,
-              .section = "Posts",
-              .state = is_filled ? SAFEGUARD_ITEM_STATE_DONE : SAFEGUARD_ITEM_STATE_DUE,
-              .done = is_filled ? term->from : 0,
-              .who = agency != NULL ? safeguard_actors_name (governance->actors, agency)
-                                    : "the partnership",
-              .act = "appointed",
-              .subject = term->place,
-              .subject_field = "post",
-              .stated_urgency = is_filled ? SAFEGUARD_URGENCY_UNKNOWN : SAFEGUARD_URGENCY_NEXT,
-              .citations = seat != NULL ? seat->citations : NULL,
-              .rank_day = seat == NULL || seat->klass == SAFEGUARD_SEAT_STATUTORY ? today : 0});
+      if (is_last_term_of_post)
+        add_appointment (plan, partnership, term, today);
     }
 }
 
