@@ -94,7 +94,8 @@ apply_carried (Running *self,
   gboolean surplus_exceeds_income = carried > 0 && carried > income && added > held;
   gboolean deficit_exceeds_spending = carried < 0 && -carried > spent && added < held;
 
-  /* An amount that the year could not have produced is money from before the records began. */
+  /* An amount that the year could not have produced is money from before the records began.
+   * A surplus counts in this way only if it raises the money held, so no earlier money is lost. */
   if (is_first_balance || surplus_exceeds_income || deficit_exceeds_spending)
     {
       end->balance = added;
