@@ -150,7 +150,7 @@ import (SafeguardRequest *request,
     return safeguard_fund_take_extract (NULL, NULL, extract, recorded, error);
   fund = safeguard_fund_read_entries (request, entries, day, &policy, error);
   if (fund == NULL && safeguard_fund_entries_is_empty (entries))
-    safeguard_mapped_extract_place_error (extract, day, error);
+    safeguard_mapped_extract_add_row_to_error (extract, day, error);
 
   return fund != NULL ? safeguard_fund_take_extract (fund, NULL, extract, recorded, error) : NULL;
 }

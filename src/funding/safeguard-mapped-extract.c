@@ -363,9 +363,9 @@ safeguard_mapped_extract_refuse_before (SafeguardMappedExtract *self, SafeguardD
 }
 
 void
-safeguard_mapped_extract_place_error (const SafeguardMappedExtract *self,
-                                      SafeguardDayNumber day,
-                                      GError **error)
+safeguard_mapped_extract_add_row_to_error (const SafeguardMappedExtract *self,
+                                           SafeguardDayNumber day,
+                                           GError **error)
 {
   SafeguardIssue *issue = safeguard_error_peek_issue (error != NULL ? *error : NULL);
 

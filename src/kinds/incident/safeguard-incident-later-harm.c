@@ -50,7 +50,7 @@ safeguard_incident_history_has_later_death (SafeguardResult *result, SafeguardEv
   /* The record first described a living child. */
   if (safeguard_incident_history_is_death_news (self))
     return TRUE;
-  /* See "Several children or councils" in doc/reference/incidents.md. */
+  /* With several children, a death that the notification does not cover is always news. */
   if (safeguard_incident_ruling_count_children (self->facts) > 1)
     return TRUE;
   /* Otherwise, a death that is entered late may have been known from the start. It is news only if
