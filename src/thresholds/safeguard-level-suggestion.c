@@ -152,18 +152,19 @@ safeguard_grade_make_level (SafeguardThresholds *thresholds,
 {
   Match match
       = id != NULL ? find_level (thresholds, id, NULL, FALSE) : match_grade (thresholds, grade);
-  gboolean is_own = !thresholds->suggested && match.name != NULL
-                    && !(thresholds->in_part && match.numbered != NULL
-                         && safeguard_level_is_unnamed (match.numbered));
+  /* A table that is only partly included may give a level's number without its name. */
+  gboolean uses_local_level = !thresholds->suggested && match.name != NULL
+                              && !(thresholds->in_part && match.numbered != NULL
+                                   && safeguard_level_is_unnamed (match.numbered));
 
   /* The area's level is not used if a milder response would have a higher one. */
-  for (SafeguardGrade milder = SAFEGUARD_GRADE_UNIVERSAL; is_own && id == NULL && milder < grade;
-       milder++)
-    is_own = match_grade (thresholds, milder).place <= match.place;
+  for (SafeguardGrade milder = SAFEGUARD_GRADE_UNIVERSAL;
+       uses_local_level && id == NULL && milder < grade; milder++)
+    uses_local_level = match_grade (thresholds, milder).place <= match.place;
 
   g_autofree char *model_id = g_strconcat ("model-", safeguard_grade_to_id (grade), NULL);
 
-  if (!is_own)
+  if (!uses_local_level)
     match = (Match){.id = model_id, .name = responses[grade].name};
 
   int number = match.numbered != NULL ? match.place : 0;
@@ -174,9 +175,9 @@ safeguard_grade_make_level (SafeguardThresholds *thresholds,
   SafeguardLevelTexts *texts = safeguard_level_peek_texts (level);
 
   texts->grade = grade;
-  texts->note
-      = g_strdup (!is_own ? "This is the model's name, because the local level is not known."
-                          : safeguard_layers_find_levels_note (thresholds->layers));
+  texts->note = g_strdup (!uses_local_level
+                              ? "This is the model's name, because the local level is not known."
+                              : safeguard_layers_find_levels_note (thresholds->layers));
 
   return level;
 }

@@ -291,7 +291,7 @@ add_steps (SafeguardLevelRuling *self,
 }
 
 static gboolean
-has_statutory_duty (SafeguardLevelRuling *self)
+is_enquiry_or_child_in_need (SafeguardLevelRuling *self)
 {
   const char *id = safeguard_duty_get_id (self->duty);
 
@@ -306,8 +306,8 @@ find_level (SafeguardLevelRuling *self)
 {
   SafeguardLevel *decided = safeguard_level_ruling_get_level (self);
   SafeguardLevel *level = decided != NULL ? decided : self->points_to;
-  gboolean is_only_minimum
-      = level != NULL && has_statutory_duty (self) && safeguard_level_get_number (level) <= 2;
+  gboolean is_only_minimum = level != NULL && is_enquiry_or_child_in_need (self)
+                             && safeguard_level_get_number (level) <= 2;
 
   if (is_only_minimum || self->harm.danger == SAFEGUARD_ANSWER_YES)
     return NULL;
@@ -378,7 +378,7 @@ describe_reason (SafeguardLevelRuling *self)
 
   g_autofree char *known = safeguard_level_ruling_name_known (self);
   gboolean is_local = row != NULL && !self->thresholds->suggested && find_level (self) != NULL
-                      && !has_statutory_duty (self);
+                      && !is_enquiry_or_child_in_need (self);
 
   return safeguard_summary_cite (known != NULL ? known : safeguard_duty_get_name (self->duty),
                                  is_local ? row->citations
