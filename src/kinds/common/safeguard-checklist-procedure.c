@@ -621,6 +621,13 @@ needs_own_item (const Walk *walk, const SafeguardStageRule *stage, SafeguardCloc
   return is_duty (clock) && find_act (walk, clock) == NULL;
 }
 
+/* Whether the act at @index leads to a stage after the one at @position. */
+static gboolean
+ends_stage (const Walk *walk, guint index, int position)
+{
+  return safeguard_procedure_get_act (walk->procedure, index)->enters > position;
+}
+
 /* @position is NO_STAGE for the steps that belong to no stage. */
 static void
 add_section (const Walk *walk, int position)
@@ -631,11 +638,12 @@ add_section (const Walk *walk, int position)
             : NULL;
 
   /* The acts that end the stage come last. */
-  for (int ends = FALSE; ends <= TRUE; ends++)
-    for (guint i = 0; i < walk->progress->n_acts; i++)
-      if (walk->steps[i].section == position
-          && (safeguard_procedure_get_act (walk->procedure, i)->enters > position) == ends)
-        add_act (walk, i, stage);
+  for (guint i = 0; i < walk->progress->n_acts; i++)
+    if (walk->steps[i].section == position && !ends_stage (walk, i, position))
+      add_act (walk, i, stage);
+  for (guint i = 0; i < walk->progress->n_acts; i++)
+    if (walk->steps[i].section == position && ends_stage (walk, i, position))
+      add_act (walk, i, stage);
   for (guint i = 0; i < walk->clocks->len; i++)
     {
       SafeguardClock *clock = walk->clocks->pdata[i];

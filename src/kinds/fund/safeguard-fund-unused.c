@@ -36,9 +36,10 @@ make_subject (const SafeguardFundAct *act)
     }
 }
 
-/* @latest has the last act about each subject. */
-static gboolean
-is_repeat (GHashTable *latest, const SafeguardFundAct *act)
+/* Updates @latest, which has the last act about each subject. A correction empties it. Returns the
+ * previous act about the subject of @act, or NULL. */
+static const SafeguardFundAct *
+replace_latest (GHashTable *latest, const SafeguardFundAct *act)
 {
   char *subject = make_subject (act);
   const SafeguardFundAct *last = subject != NULL ? g_hash_table_lookup (latest, subject) : NULL;
@@ -48,6 +49,12 @@ is_repeat (GHashTable *latest, const SafeguardFundAct *act)
   else if (act->type == SAFEGUARD_FUND_CORRECTED)
     g_hash_table_remove_all (latest);
 
+  return last;
+}
+
+static gboolean
+is_repeat (const SafeguardFundAct *act, const SafeguardFundAct *last)
+{
   if (last == NULL || last->type != act->type)
     return FALSE;
 
@@ -92,7 +99,10 @@ safeguard_unused_events_check_fund (SafeguardResult *result, const SafeguardFund
       if (act->type != SAFEGUARD_FUND_DUE
           && safeguard_moment_compare (&act->moment, &result->context.at) > 0)
         continue;
-      if (is_repeat (latest, act))
+
+      const SafeguardFundAct *last = replace_latest (latest, act);
+
+      if (is_repeat (act, last))
         reason = "it repeats an earlier entry";
       else if (needs_promise
                && !g_hash_table_contains (promised, GINT_TO_POINTER (act->contributor)))
