@@ -98,7 +98,7 @@ add_dangers (SafeguardPaper *paper, const SafeguardYearAsked *asked)
 {
   g_autoptr (GPtrArray) lines = g_ptr_array_new_with_free_func (g_free);
 
-  safeguard_year_tell_dangers (asked, lines, lines);
+  safeguard_year_report_dangers (asked, lines, lines);
   for (guint i = 0; i < lines->len; i++)
     safeguard_paper_add_notice (paper, lines->pdata[i]);
 }

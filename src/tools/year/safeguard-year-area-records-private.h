@@ -89,6 +89,6 @@ SafeguardArea *safeguard_year_open_local_area (const SafeguardYearAsked *asked,
 SafeguardResult *safeguard_year_evaluate_now (SafeguardAreaRecord *record, GError **error);
 
 /* Adds the deadlines of the stored records. */
-void safeguard_year_owe_stored (const SafeguardYearAsked *asked, GArray *owed);
+void safeguard_year_add_due_stored_tasks (const SafeguardYearAsked *asked, GArray *owed);
 /* Adds sentences for important steps that may have no due date, and so are never overdue. */
-void safeguard_year_tell_undated (const SafeguardYearAsked *asked, GPtrArray *lines);
+void safeguard_year_report_undated (const SafeguardYearAsked *asked, GPtrArray *lines);

@@ -83,7 +83,9 @@ add_ids (const SafeguardYearRecords *records, const GArray *list, GPtrArray *ids
 }
 
 gboolean
-safeguard_year_tell_dangers (const SafeguardYearAsked *asked, GPtrArray *dangers, GPtrArray *lines)
+safeguard_year_report_dangers (const SafeguardYearAsked *asked,
+                               GPtrArray *dangers,
+                               GPtrArray *lines)
 {
   GPtrArray *ids[NONE];
   gboolean has_danger = FALSE;

@@ -159,7 +159,7 @@ count (GPtrArray *said, guint n, const char *one, const char *many)
 }
 
 void
-safeguard_year_tell_faults (const SafeguardYearAsked *asked, GPtrArray *lines)
+safeguard_year_report_faults (const SafeguardYearAsked *asked, GPtrArray *lines)
 {
   const SafeguardYearRecords *records = asked->records;
   const struct
@@ -175,7 +175,7 @@ safeguard_year_tell_faults (const SafeguardYearAsked *asked, GPtrArray *lines)
   for (guint i = 0; i < G_N_ELEMENTS (looked_for); i++)
     if (looked_for[i].list->len == 0)
       g_ptr_array_add (absent, (char *)looked_for[i].name);
-  safeguard_year_tell_some (lines, "Missing from the files, so not checked", absent);
+  safeguard_year_report_some (lines, "Missing from the files, so not checked", absent);
   for (guint i = 0; i < records->remarks->len; i++)
     n[g_array_index (records->remarks, SafeguardYearRemark, i).kind]++;
 

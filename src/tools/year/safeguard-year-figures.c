@@ -295,7 +295,7 @@ describe_missing (gpointer agency, gpointer refs, gpointer said)
 }
 
 void
-safeguard_year_tell_figures (const SafeguardYearAsked *asked, GPtrArray *lines)
+safeguard_year_report_figures (const SafeguardYearAsked *asked, GPtrArray *lines)
 {
   SafeguardQuarter quarter;
   g_autoptr (GPtrArray) indicators = select_owed (asked, &quarter);
@@ -305,7 +305,7 @@ safeguard_year_tell_figures (const SafeguardYearAsked *asked, GPtrArray *lines)
   g_autofree char *before = g_strdup_printf ("Figures for %s are missing from", name);
 
   g_tree_foreach (missing, describe_missing, said);
-  safeguard_year_tell_some (lines, before, said);
+  safeguard_year_report_some (lines, before, said);
   if (indicators->len > 0 && said->len == 0)
     g_ptr_array_add (lines, g_strdup_printf ("No figures are missing for %s.", name));
 }

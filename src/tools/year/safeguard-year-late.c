@@ -217,7 +217,7 @@ safeguard_year_add_unclear_dates (const SafeguardYearAsked *asked, GPtrArray *li
                      doubt->other < asked->on ? "overdue" : "not overdue"));
       is_first = FALSE;
     }
-  safeguard_year_tell_some (lines, "Other unclear due dates", others);
+  safeguard_year_report_some (lines, "Other unclear due dates", others);
 }
 
 /* "send the rapid review for SI3 (overdue, was due 3 Dec 2025)"; (transfer full) */
@@ -266,7 +266,7 @@ summarise_incidents (const GArray *all, SafeguardDayNumber on, GPtrArray *lines)
             && rank == (owed->due < on ? 2 : 0) + owed->is_urgent)
           g_ptr_array_add (texts, describe_incident (owed, on));
       }
-  safeguard_year_tell_some (
+  safeguard_year_report_some (
       lines, lead != NULL ? "Also for serious incidents" : "Serious incidents", texts);
   if (lead == NULL)
     return NULL;
@@ -281,7 +281,7 @@ summarise_incidents (const GArray *all, SafeguardDayNumber on, GPtrArray *lines)
 }
 
 char *
-safeguard_year_tell_late (const SafeguardYearAsked *asked, GPtrArray *urgent, GPtrArray *lines)
+safeguard_year_report_late (const SafeguardYearAsked *asked, GPtrArray *urgent, GPtrArray *lines)
 {
   static const char *const headings[]
       = {"Also overdue", "May also be overdue", "Also due soon", "May also be due soon"};
@@ -305,12 +305,12 @@ safeguard_year_tell_late (const SafeguardYearAsked *asked, GPtrArray *urgent, GP
                                                  safeguard_year_name (owed->ref, owed->title),
                                                  (char *)NULL));
         }
-      safeguard_year_tell_some (lines, headings[list], names);
+      safeguard_year_report_some (lines, headings[list], names);
     }
 
   char *lead = summarise_incidents (all, asked->on, urgent);
 
-  safeguard_year_tell_undated (asked, lines);
+  safeguard_year_report_undated (asked, lines);
 
   return lead;
 }

@@ -154,7 +154,7 @@ add_incidents (const SafeguardYearAsked *asked, GPtrArray *alerts)
 {
   g_autoptr (GPtrArray) unused = g_ptr_array_new_with_free_func (g_free);
   guint first = alerts->len;
-  char *most_urgent = safeguard_year_tell_late (asked, alerts, unused);
+  char *most_urgent = safeguard_year_report_late (asked, alerts, unused);
 
   if (most_urgent != NULL)
     g_ptr_array_insert (alerts, (gint)first, most_urgent);
@@ -174,7 +174,7 @@ add_undated_actions (const SafeguardYearAsked *asked, GPtrArray *caveats)
       if (action->due == 0)
         g_ptr_array_add (names, (char *)safeguard_year_name (action->title, action->ref));
     }
-  safeguard_year_tell_some (caveats, "Open actions with no due date, so not counted", names);
+  safeguard_year_report_some (caveats, "Open actions with no due date, so not counted", names);
 }
 
 void
@@ -187,13 +187,13 @@ safeguard_year_write_overview (const SafeguardYearAsked *asked, SafeguardJson *b
   g_autofree char *scope = safeguard_year_say_scope (asked);
   guint n_omissions = caveats->len;
 
-  safeguard_year_tell_dangers (asked, dangers, alerts);
+  safeguard_year_report_dangers (asked, dangers, alerts);
   add_incidents (asked, alerts);
   safeguard_year_add_hidden_items (asked->records, caveats);
 
   gboolean is_all_read = caveats->len == n_omissions;
 
-  safeguard_year_tell_incident_gaps (asked, caveats);
+  safeguard_year_report_incident_gaps (asked, caveats);
   safeguard_year_add_unclear_dates (asked, caveats);
 
   gboolean are_dates_clear

@@ -277,7 +277,7 @@ safeguard_year_write_risks (const SafeguardYearAsked *asked, SafeguardJson *buil
 }
 
 void
-safeguard_year_tell_risks (const SafeguardYearAsked *asked, GPtrArray *lines)
+safeguard_year_report_risks (const SafeguardYearAsked *asked, GPtrArray *lines)
 {
   g_autoptr (GArray) all = safeguard_year_score_listed_risks (asked);
   g_autoptr (GPtrArray) above = g_ptr_array_new_with_free_func (g_free);
@@ -299,11 +299,11 @@ safeguard_year_tell_risks (const SafeguardYearAsked *asked, GPtrArray *lines)
       else if (!is_judged (scored))
         g_ptr_array_add (unjudged, (char *)get_name (scored));
     }
-  safeguard_year_tell_some (lines, "Risks above their group's limit", above);
-  safeguard_year_tell_some (lines, "Risks with no local limit (see each record for advice)",
-                            unlimited);
-  safeguard_year_tell_some (lines, "Risks not checked because they have no score or limit",
-                            unjudged);
+  safeguard_year_report_some (lines, "Risks above their group's limit", above);
+  safeguard_year_report_some (lines, "Risks with no local limit (see each record for advice)",
+                              unlimited);
+  safeguard_year_report_some (lines, "Risks not checked because they have no score or limit",
+                              unjudged);
   if (all->len > 0 && above->len + unlimited->len + unjudged->len == 0)
     g_ptr_array_add (lines, g_strdup (asked->group != NULL || asked->owner != NULL
                                           ? "None of its risks is above the limit."

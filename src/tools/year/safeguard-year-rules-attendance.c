@@ -250,7 +250,7 @@ safeguard_year_list_expected_attendance (const SafeguardYearAsked *asked)
 }
 
 void
-safeguard_year_tell_expected_attendance (const SafeguardYearAsked *asked, GPtrArray *lines)
+safeguard_year_report_expected_attendance (const SafeguardYearAsked *asked, GPtrArray *lines)
 {
   enum
   {
@@ -267,5 +267,5 @@ safeguard_year_tell_expected_attendance (const SafeguardYearAsked *asked, GPtrAr
                        g_strdup_printf ("%s at %s",
                                         safeguard_listing_get_cell (listing, row, AGENCY)->text,
                                         safeguard_listing_get_cell (listing, row, GROUP)->text));
-  safeguard_year_tell_some (lines, "Below the minimum attendance", below);
+  safeguard_year_report_some (lines, "Below the minimum attendance", below);
 }

@@ -206,7 +206,7 @@ safeguard_year_describe_dispute_step (const SafeguardYearAsked *asked,
 }
 
 void
-safeguard_year_owe_disputes (const SafeguardYearAsked *asked, GArray *owed)
+safeguard_year_add_due_disputes (const SafeguardYearAsked *asked, GArray *owed)
 {
   const GArray *disputes = asked->records->disputes;
 
@@ -221,8 +221,8 @@ safeguard_year_owe_disputes (const SafeguardYearAsked *asked, GArray *owed)
       if (dispute->record != NULL || safeguard_year_has_come (dispute->settled, asked->on)
           || !safeguard_year_judge_dispute (asked, dispute, &judged))
         continue;
-      safeguard_year_owe (owed, safeguard_year_describe_dispute_step (asked, dispute),
-                          &judged.settling);
+      safeguard_year_add_due_step (owed, safeguard_year_describe_dispute_step (asked, dispute),
+                                   &judged.settling);
       g_free (judged.stage);
       g_free (judged.note);
     }

@@ -304,7 +304,7 @@ safeguard_year_report_missed_meetings (const SafeguardYearAsked *asked, GPtrArra
 {
   g_autoptr (GPtrArray) texts = safeguard_year_list_missed_meetings (asked, 0);
 
-  safeguard_year_tell_some (lines, "Meetings not recorded as held", texts);
+  safeguard_year_report_some (lines, "Meetings not recorded as held", texts);
 }
 
 SafeguardListing *
@@ -332,7 +332,7 @@ static void
 add_due_duty (const Duty *duty, gpointer owed)
 {
   if (!duty->is_assumed)
-    safeguard_year_owe (
+    safeguard_year_add_due_step (
         owed,
         (SafeguardYearOwed){"duty", NULL, g_intern_string (safeguard_clock_get_name (duty->clock)),
                             g_intern_string (duty->holder)},

@@ -81,7 +81,7 @@ is_finished (const SafeguardYearIncident *incident, SafeguardDayNumber on)
 }
 
 void
-safeguard_year_owe_incidents (const SafeguardYearAsked *asked, GArray *owed)
+safeguard_year_add_due_incidents (const SafeguardYearAsked *asked, GArray *owed)
 {
   const GArray *incidents = asked->records->incidents;
   guint n = is_asked_for (asked) ? incidents->len : 0;
@@ -99,14 +99,14 @@ safeguard_year_owe_incidents (const SafeguardYearAsked *asked, GArray *owed)
           = {&judged.notification, &judged.rapid_review, &judged.local_review};
 
       for (guint step = 0; step < G_N_ELEMENTS (steps); step++)
-        safeguard_year_owe (owed, safeguard_year_describe_incident_step (incident, step),
-                            steps[step]);
+        safeguard_year_add_due_step (owed, safeguard_year_describe_incident_step (incident, step),
+                                     steps[step]);
       g_free (judged.note);
     }
 }
 
 void
-safeguard_year_tell_incident_gaps (const SafeguardYearAsked *asked, GPtrArray *lines)
+safeguard_year_report_incident_gaps (const SafeguardYearAsked *asked, GPtrArray *lines)
 {
   static const char *const names[] = {"notification", "rapid review", "local review"};
   g_autoptr (GPtrArray) texts = g_ptr_array_new_with_free_func (g_free);
@@ -131,5 +131,5 @@ safeguard_year_tell_incident_gaps (const SafeguardYearAsked *asked, GPtrArray *l
                                                    safeguard_year_name (incident->ref, NULL)));
       g_free (judged.note);
     }
-  safeguard_year_tell_some (lines, "May be overdue, but a date is not recorded", texts);
+  safeguard_year_report_some (lines, "May be overdue, but a date is not recorded", texts);
 }

@@ -71,7 +71,7 @@ safeguard_year_list_limits (const SafeguardYearAsked *asked)
 }
 
 void
-safeguard_year_tell_limits (const SafeguardYearAsked *asked, GPtrArray *lines)
+safeguard_year_report_limits (const SafeguardYearAsked *asked, GPtrArray *lines)
 {
   g_autoptr (GPtrArray) texts = g_ptr_array_new_with_free_func (g_free);
   const GArray *groups = asked->records->groups;
@@ -87,5 +87,5 @@ safeguard_year_tell_limits (const SafeguardYearAsked *asked, GPtrArray *lines)
         g_ptr_array_add (
             texts, g_strdup_printf ("%s (%d instead of %d)", group->name, group->limit, of_area));
     }
-  safeguard_year_tell_some (lines, "Risk limits higher than the area's rules allow", texts);
+  safeguard_year_report_some (lines, "Risk limits higher than the area's rules allow", texts);
 }

@@ -193,7 +193,7 @@ safeguard_year_step_of_clock (SafeguardClock *clock)
 }
 
 void
-safeguard_year_owe (GArray *owed, SafeguardYearOwed one, const SafeguardYearStep *step)
+safeguard_year_add_due_step (GArray *owed, SafeguardYearOwed one, const SafeguardYearStep *step)
 {
   if (step->due == 0
       || (step->timing != SAFEGUARD_YEAR_TIMING_DUE && step->timing != SAFEGUARD_YEAR_TIMING_LATE))
@@ -207,9 +207,9 @@ safeguard_year_find_owed (const SafeguardYearAsked *asked)
 {
   GArray *owed = g_array_new (FALSE, FALSE, sizeof (SafeguardYearOwed));
 
-  safeguard_year_owe_incidents (asked, owed);
-  safeguard_year_owe_disputes (asked, owed);
-  safeguard_year_owe_stored (asked, owed);
+  safeguard_year_add_due_incidents (asked, owed);
+  safeguard_year_add_due_disputes (asked, owed);
+  safeguard_year_add_due_stored_tasks (asked, owed);
   safeguard_year_add_due_duties (asked, owed);
 
   return owed;

@@ -79,7 +79,7 @@ safeguard_year_say_some (const GPtrArray *texts, gsize most)
 }
 
 void
-safeguard_year_tell_some (GPtrArray *lines, const char *before, const GPtrArray *texts)
+safeguard_year_report_some (GPtrArray *lines, const char *before, const GPtrArray *texts)
 {
   g_autofree char *some
       = safeguard_year_say_some (texts, SENTENCE - MIN (strlen (before), SENTENCE / 2));
