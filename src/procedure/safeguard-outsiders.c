@@ -167,6 +167,17 @@ has_own_name (const SafeguardOutsiders *self, const SafeguardOrganisation *who)
   return !safeguard_actors_is_partner (self->actors, who->role);
 }
 
+/* Such as "Elm Academy" in "Head of year (Elm Academy)". */
+static gboolean
+is_named_in (const SafeguardOrganisation *part, const SafeguardOrganisation *whole)
+{
+  for (guint i = 0; i < part->words->len; i++)
+    if (!g_ptr_array_find_with_equal_func (whole->words, part->words->pdata[i], g_str_equal, NULL))
+      return FALSE;
+
+  return part->words->len > 0;
+}
+
 /* One school does not reply for another, if the record names both. */
 static gboolean
 is_another_of_its_kind (const SafeguardOutsiders *self, const SafeguardOrganisation *who)
@@ -182,8 +193,9 @@ is_another_of_its_kind (const SafeguardOutsiders *self, const SafeguardOrganisat
 
       gboolean is_same
           = g_str_equal (party->key, who->key) || safeguard_organisations_are_alike (party, who);
+      gboolean may_be_same = is_named_in (party, who) || is_named_in (who, party);
 
-      if (is_same || !has_own_name (self, party))
+      if (is_same || may_be_same || !has_own_name (self, party))
         return FALSE;
       has_other = TRUE;
     }

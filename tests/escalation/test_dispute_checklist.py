@@ -637,6 +637,12 @@ class OutsideReplies(unittest.TestCase):
                             (['local-authority', 'Elm Academy'], 'elm academy'), (['school'], 'police')):
             self.assertEqual(self.state(parties, by), 'done', (parties, by))
 
+    def test_a_party_can_be_named_with_one_of_its_staff(self):
+        for name in 'Jo Hill (Elm Academy)', 'Jo Hill, Elm Academy', 'Head of year at Elm Academy':
+            self.assertEqual(self.state(['local-authority', 'Elm Academy'], name), 'done', name)
+            self.assertEqual(self.state(['local-authority', name], 'Elm Academy'), 'done', name)
+            self.assertEqual(self.state(['local-authority', 'Oak Academy'], name), 'due', name)
+
     def test_it_meets_no_timescale(self):
         with tempfile.TemporaryDirectory() as folder:
             path = Path(folder, 'ours.yaml')
