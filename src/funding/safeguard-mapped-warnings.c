@@ -166,8 +166,9 @@ report_workbook (const SafeguardMappedExtract *self, GPtrArray *findings)
 
 /* Matches "Balance b/f" or "Brought forward", but not "Conference brought forward to May". */
 #define BROUGHT_FORWARD                                                                            \
-  "(^\\W*|\\b(bal|balances?|surplus|deficit|underspend|overspend|reserves?|total)\\W+)"            \
-  "((brought|carried)\\W+(forward|fwd)|[bc]/f(wd)?|[bc]fwd)\\b"                                    \
+  "(^[\\W\\d]*|\\b(bal|balances?|surplus|deficit|underspend|overspend|reserves?|total"             \
+  "|amount|funds?|cash|year)[\\W\\d]+)"                                                            \
+  "((brought|carried|carry)\\W+(forward|fwd|down)|[bc]/(f|fwd|d)|[bc]fwd)\\b"                      \
   "|\\bopening\\W+bal(ance)?\\b|\\bbal(ance)?\\W+(bf|forward|fwd)\\b"
 
 /* The description need not be one of the mapping's columns. */

@@ -196,6 +196,14 @@ class Misread(Import):
                 row = '01/05/2026', 'J1', code, details, -5_000 if code == 9100 else 5_000
                 self.assertEqual(list(self.warn(export(row, HOSTING, PAY))), ['import-balance-spent'] * warns)
 
+    def test_other_words_for_a_balance(self):
+        balances = ('Bal. b/d', 'Prior year b/f', 'Amount brought forward', 'Funds brought forward',
+                    'Carry forward from 2025-26', '2025/26 brought forward', 'Surplus 2025-26 c/f')
+        for details in *balances, 'Hotel with b/f', 'Course 2026 brought forward':
+            self.setUp()
+            warnings = self.warn(export(('01/05/2026', 'J1', '', details, 5_000), HOSTING, PAY))
+            self.assertEqual(list(warnings), ['import-balance-spent'] * (details in balances), details)
+
 
 class Divided(Import):
     def divide(self, *parts):
