@@ -8,7 +8,8 @@ typedef struct
 {
   /* Whether @act has to wait before it moves or closes the matter, given how often each act has
    * happened in @counts. */
-  gboolean (*waits) (const SafeguardProcedure *procedure,
+  gboolean (*waits) (SafeguardRecord *record,
+                     const SafeguardProcedure *procedure,
                      const SafeguardActRule *act,
                      const guint *counts);
 } SafeguardActWaits;

@@ -8,8 +8,21 @@
 const char *const *safeguard_review_group (const char *name);
 gboolean safeguard_review_group_has (const char *name, const char *id);
 gboolean safeguard_review_ruling_has_state (SafeguardReviewRuling *self, const char *name);
+
+/* What an incident's record shows about its rapid review, apart from the review's own acts. */
+typedef enum
+{
+  SAFEGUARD_RAPID_REVIEW_NOT_KNOWN,
+  SAFEGUARD_RAPID_REVIEW_POSSIBLE,
+  SAFEGUARD_RAPID_REVIEW_RULED_OUT,
+  SAFEGUARD_RAPID_REVIEW_BEFORE_IMPORT,
+} SafeguardRapidReviewNeed;
+
+/* Call this before @review is evaluated. The conditions under `waits-while` use it. */
+void safeguard_review_set_need (SafeguardReview *review, SafeguardRapidReviewNeed need);
 /* Whether @act is under `waits-while`, and its condition is met. */
-gboolean safeguard_review_act_waits (const SafeguardProcedure *procedure,
+gboolean safeguard_review_act_waits (SafeguardRecord *review,
+                                     const SafeguardProcedure *procedure,
                                      const SafeguardActRule *act,
                                      const guint *counts);
 gboolean safeguard_incident_facts_have_state (const SafeguardFacts *facts, const char *name);

@@ -103,6 +103,29 @@ class EarlyActionPlan(unittest.TestCase):
             self.assertEqual(result.review.stage, 'rapid-review')
             self.assertLessEqual({'rapid-review-convened', 'facts-gathered', 'actions-completed'}, open_ids(result))
 
+    def test_notifying_stays_due_with_no_date_of_awareness(self):
+        for area, year in YEARS.items():
+            for facts, step in (HARM, 'notification-sent'), ({'child-died': True}, 'find-out'):
+                record = open_area(area, f'{year}-12-31').create('incident')
+                record.add('facts', facts)
+                before = open_ids(record.evaluate())
+                record.add('action-plan-agreed')
+                self.assertLessEqual(before | {step, 'actions-completed'}, open_ids(record.evaluate()), area)
+
+    def test_completed_actions_end_no_step_if_the_plan_was_not_recorded(self):
+        before, after = (open_ids(follow('stockport', MET + last)) for last in ('', 'actions-completed'))
+        self.assertLessEqual(before | {'review-undertaken'}, after)
+
+    def test_a_plan_does_not_wait_for_a_rapid_review_that_will_not_come(self):
+        ruled_out = 'facts', dict.fromkeys(HARM, False) | {'child-died': False}
+        for event, fields in ruled_out, ('imported', {'stage': 'moderation'}):
+            record = open_area('stockport', '2021-12-31').create('incident')
+            record.add('authority-aware', at='2021-02-02')
+            record.add(event, fields, at='2021-06-01')
+            for step in 'action-plan-agreed', 'actions-completed', 'action-plan-moderated':
+                record.add(step, at='2021-06-02')
+            self.assertIn('action-plan-signed-off', open_ids(record.evaluate()), event)
+
     def test_the_report_keeps_its_date_for_sending(self):
         before, after = (find(follow('durham', LOCAL + plan), 'report-sent-before-publication') for plan in ('', PLAN))
         self.assertIsNotNone(before.due)
