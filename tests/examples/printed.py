@@ -31,6 +31,9 @@ Example = collections.namedtuple('Example', 'source text')
 # What the package faketime preloads. Its command shares memory under the number of its process, which
 # may be taken.
 CLOCK = next(pathlib.Path('/usr/lib').glob('*/faketime/libfaketime.so.1'), None)
+# The first process with that clock makes files in /dev/shm, and removes them in an exit handler. A shell runs no such
+# handlers, so this program starts it.
+CLOCK_OWNER = ['timeout', '--foreground', '600']
 
 
 def clock(date):
@@ -45,7 +48,7 @@ def run(command, folder, date=None):
     environment = {**os.environ, 'PATH': f'{COMMAND.parent}{os.pathsep}{os.environ["PATH"]}',
                    'LC_ALL': 'C.UTF-8', **(clock(date) if date else {})}
     environment.pop('COLUMNS', None)
-    return subprocess.run(command, cwd=folder, env=environment, stdin=subprocess.DEVNULL,
+    return subprocess.run([*CLOCK_OWNER, *command], cwd=folder, env=environment, stdin=subprocess.DEVNULL,
                           capture_output=True, text=True, timeout=120, check=False)
 
 

@@ -109,6 +109,15 @@ class ExamplesTest(unittest.TestCase):
             done = printed.run([sys.executable, '-c', blocks['python']], ROOT, date)
             self.assertEqual((done.stdout, done.stderr), (blocks['text'], ''))
 
+    @unittest.skipUnless(printed.CLOCK, 'faketime is not installed')
+    def test_another_date_leaves_no_shared_memory(self):
+        before = set(os.listdir('/dev/shm'))
+        done = printed.run(['sh', '-c', 'date +%F; echo $$ $PPID'], ROOT, datetime.date(2028, 2, 29))
+        date, *processes = done.stdout.split()
+        self.assertEqual((date, len(processes)), ('2028-02-29', 2))
+        added = set(os.listdir('/dev/shm')) - before
+        self.assertEqual(added & {f'faketime_shm_{process}' for process in processes}, set())
+
     def test_stockport_cases(self):
         with tempfile.TemporaryDirectory() as folder:
             run([ROOT / 'examples' / 'stockport' / 'run-demo'], DEMO_OUTPUT=folder)

@@ -55,7 +55,9 @@ def pkg_config_environment():
 
 def run(commands, folder, **clock):
     environment = {**os.environ, **NPM, **pkg_config_environment(), 'HOME': str(folder), 'LC_ALL': 'C.UTF-8', **clock}
-    return subprocess.run(['sh', '-eu', '-c', commands], cwd=folder, env=environment, stdin=subprocess.DEVNULL,
+    # libfaketime would leave its files in /dev/shm if the shell were its first process.
+    owner = ['timeout', '--foreground', '600'] if clock else []
+    return subprocess.run([*owner, 'sh', '-eu', '-c', commands], cwd=folder, env=environment, stdin=subprocess.DEVNULL,
                           capture_output=True, encoding='utf-8', timeout=120, check=False)
 
 
