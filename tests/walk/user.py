@@ -94,7 +94,11 @@ def fill(schema: Json, today: date, rng: random.Random, optional: float = 0.0) -
               for name, part in schema['properties'].items() if name != 'at' and is_given(name)}
     if 'organisation' in fields:  # Its `agency` is then its role, and not a name.
         return fields
-    return {name: rename(name, value, today) for name, value in fields.items()}
+    typed = {name: rename(name, value, today) for name, value in fields.items()}
+    # The form names the partner whose promise is unpaid. Another name could be another payer, who promised nothing.
+    if 'from' in fields and 'default' in schema['properties']['from']:
+        typed['from'] = fields['from']
+    return typed
 
 
 def fill_to_complete(history: History, schema: Json) -> Json:
