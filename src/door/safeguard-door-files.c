@@ -142,6 +142,22 @@ add_place (SafeguardResponse *response, const SafeguardFileRequest *request)
   safeguard_response_add_common_table (response, listing);
 }
 
+/* The command's option is --area, so people try that name for the key "policy". */
+static gboolean
+check_keys (const SafeguardNode *root, const char *const *keys, SafeguardIssueLog *log)
+{
+  const SafeguardNode *area = safeguard_node_get (root, "area");
+  const SafeguardComplaint complaint = {.code = SAFEGUARD_ERROR_UNKNOWN_KEY,
+                                        .remedy = "Give the area's name as 'policy'.",
+                                        .at_key = TRUE};
+
+  if (area == NULL || !g_strv_contains (keys, "policy"))
+    return safeguard_node_check_keys (root, keys, log);
+  safeguard_node_complain_full (area, log, &complaint, "this request has no key 'area'");
+
+  return FALSE;
+}
+
 SafeguardResponse *
 safeguard_door_ask_files (SafeguardDoor *door,
                           SafeguardDocument *document,
@@ -159,7 +175,7 @@ safeguard_door_ask_files (SafeguardDoor *door,
 
   while (inputs[request.n_inputs] != NULL)
     request.n_inputs++;
-  if (type != NULL && safeguard_node_check_keys (root, type->keys, log))
+  if (type != NULL && check_keys (root, type->keys, log))
     {
       safeguard_request_check_format (root, log);
       safeguard_node_require (root, "verb", log);

@@ -173,6 +173,12 @@ class YearTest(unittest.TestCase):
         book = base64.b64decode(safeguard.Year([], new=True, on=DAY).answer['workbook'])
         self.assertEqual(safeguard.Year(book, on=DAY).answer['questions'], [])
 
+    def test_area_leads_to_the_key_policy(self):
+        with self.assertRaises(safeguard.Error) as caught:
+            safeguard.Year(OFFICE, area='rutland')
+        self.assertEqual(caught.exception.code, 'unknown-key')
+        self.assertIn("'policy'", caught.exception.remedy)
+
     def test_what_is_refused(self):
         for code, call in (('unknown-key', lambda: safeguard.Year(OFFICE, ownre='Police')),
                            ('wrong-value', lambda: safeguard.Year([])),
