@@ -94,6 +94,10 @@ def step_dates(result):
     return {str(step.due_day) for step in result.summary.steps}
 
 
+def count_late(result):
+    return [finding.code for finding in result.findings].count('clock-met-late')
+
+
 def recommends_record(result):
     return [notice for notice in result.summary.notices if notice.endswith('use a record.')]
 
@@ -129,6 +133,9 @@ class AgreementTest(unittest.TestCase):
                 differences.add('Assumed starts' if clock.assumed else 'Later work')
         overdue = {clock.due_text for clock in handle.clocks if clock.is_overdue()}
         self.assertLessEqual(overdue if not handle.summary.is_danger() else set(), step_dates(handle))
+        if handle.summary.urgency < result.summary.urgency and not recommends_record(handle):
+            self.assertIsNone(result.summary.steps[0].due_day)
+            differences.add('Steps with no date')
         return differences
 
     def ask_facts(self, rng, place):
@@ -263,6 +270,27 @@ class ConcernTest(unittest.TestCase):
         self.assertEqual(read_clock(result, 'referral-decision'), ('2026-09-18', 'overdue'))
         self.assertIn('clock-met-late', [finding.code for finding in result.findings])
 
+    def test_a_deadline_is_still_missed_once_the_work_is_done(self):
+        second_referral = [('referral-received', 0), ('referral-decided', 1), ('referral-received', 10)]
+        for events, done, due in ((second_referral, 'referral-decided', 11),
+                                  ([('strategy-discussion', 0)], 'initial-conference-held', 21)):
+            for day, n_breaches in (due, 0), (due + 7, 1):
+                result = LEEDS.ask_concern({'neglect': True}, events + [(done, day)], 30)
+                self.assertEqual(count_late(result), n_breaches, (done, day))
+
+    def test_a_decision_that_is_due_today_leads(self):
+        late_first = [('referral-received', 0), ('referral-decided', 4)]
+        for earlier in [], late_first:
+            result = LEEDS.ask_concern({'additional-need': True}, earlier + [('referral-received', 10)], 11)
+            self.assertEqual(read_clock(result, 'referral-decision'), ('2026-09-18', 'running'))
+            self.assertEqual((str(result.summary.steps[0].due_day), result.summary.urgency), ('2026-09-18', 'today'))
+            self.assertEqual(count_late(result), 1 if earlier else 0)
+
+    def test_early_help_is_not_the_advice_during_an_enquiry(self):
+        summary = LEEDS.ask_concern({'additional-need': True}, [(type, 0) for type in ENQUIRY], 1).summary
+        self.assertGreater(summary.action, Safeguard.Action.EARLY_HELP)
+        self.assertEqual(summary.urgency, 'today')
+
     def test_an_unexpected_death_needs_a_response_now(self):
         self.assertEqual(LEEDS.policy.thresholds.assess_facts(['child-died'], None).summary.urgency, 'now')
 
@@ -349,6 +377,17 @@ class IncidentTest(unittest.TestCase):
         self.assertNotIn('2026-09-14', step_dates(sent))
         self.assertEqual((unsent.summary.urgency, sent.summary.urgency), ('today', 'next'))
         self.assertIn('was notified', sent.summary.headline)
+
+    def test_nor_is_it_with_no_date_of_awareness(self):
+        facts = {'child-died': True, 'looked-after': True, 'death-expected': True, ABUSE: False}
+        unsent, sent = (LEEDS.ask_incident(facts, events, 21) for events in ([], self.NOTIFIED[1:]))
+        self.assertIn('2026-10-05', step_dates(unsent))
+        self.assertNotIn('2026-10-05', step_dates(sent))
+
+    def test_a_late_notification_is_a_breach_although_a_fact_is_unanswered(self):
+        for day, n_breaches in (7, 0), (8, 1):
+            events = [('authority-aware', 0), ('notification-sent', day)]
+            self.assertEqual(count_late(LEEDS.ask_incident({'child-died': True, ABUSE: True}, events, 16)), n_breaches)
 
     def test_an_earlier_notification_does_not_report_a_later_death(self):
         events = self.NOTIFIED + [('rapid-review-sent', 14), ('authority-aware', 42)]

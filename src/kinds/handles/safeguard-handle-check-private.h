@@ -12,9 +12,9 @@ typedef struct
   SafeguardRuling *part;   /* the part of it that has the same type as @own */
 
   /* Set by safeguard_handle_merge_clocks(). */
-  GHashTable *event_days; /* the set of dates on which @input has an event */
-  GListModel *clocks;     /* those of the answer */
-  GPtrArray *done_late; /* the clocks of @own that were met late, and that a later round replaces */
+  GHashTable *event_days;  /* the set of dates on which @input has an event */
+  GListModel *clocks;      /* those of the answer */
+  GPtrArray *done_late;    /* the clocks that were met late, and are not in @clocks */
   gboolean has_new_clocks; /* they differ from those of @own */
   gboolean shows_notified; /* an event meets a duty to notify that @own still asks for */
 } SafeguardHandleCheck;
@@ -25,6 +25,16 @@ typedef struct
 void safeguard_handle_merge_clocks (SafeguardHandleCheck *self);
 /* Makes @ruling use the merged clocks, for its advice too. */
 void safeguard_handle_use_clocks (const SafeguardHandleCheck *self, SafeguardRuling *ruling);
+/* Whether an event started the deadline of @item, and another event could end it. */
+gboolean safeguard_handle_can_follow (const SafeguardHandleCheck *self,
+                                      const SafeguardItemParts *item);
+/* Whether two clocks have the same id and due date. */
+gboolean safeguard_handle_is_same_deadline (gconstpointer one, gconstpointer other);
+/* Whether such a deadline is open, and the record's headline does not depend on a guess. */
+gboolean safeguard_handle_shows_open_case (const SafeguardHandleCheck *self);
+/* When an event met the duty to notify that has the id of @timescale. Otherwise 0. */
+SafeguardDayNumber safeguard_handle_find_day_notified (const SafeguardHandleCheck *self,
+                                                       const SafeguardClock *timescale);
 /* Whether the events call for the due date of @item, and the merged clocks lack it. */
 gboolean safeguard_handle_leaves_out (const SafeguardHandleCheck *self,
                                       const SafeguardItemParts *item);
@@ -40,10 +50,10 @@ void safeguard_handle_fit_record_summary (const SafeguardHandleCheck *self,
 /* Stops the handle's own summary from asking for work that its clocks show as done. */
 void safeguard_handle_drop_done_work (const SafeguardHandleCheck *self,
                                       SafeguardSummaryParts *summary);
-/* Adds each overdue clock, and each that the record started, unless a step already names it. */
+/* Adds each overdue clock, and each that the record has open, unless a step already names it. */
 void safeguard_handle_name_clocks (const SafeguardHandleCheck *self,
                                    SafeguardSummaryParts *summary);
-/* Gives @answer a finding, and @summary a notice, for each of the clocks in `done_late`. */
+/* Gives @answer a finding for each clock in `done_late`. @summary names the first few. */
 void safeguard_handle_keep_missed_deadlines (const SafeguardHandleCheck *self,
                                              SafeguardRuling *answer,
                                              SafeguardSummaryParts *summary);
