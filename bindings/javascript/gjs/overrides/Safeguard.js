@@ -141,9 +141,11 @@ function fromGlib(value) {
 
 // --- functions and classes
 
-function adapted(signature, original) {
+function adapted(fullName, signature, original) {
     const expected = signature.map(([name, kind, nullable]) =>
         ({name, nullable, convert: kind in CONVERTERS ? CONVERTERS[kind] : memberOf(kind)}));
+    const addAdvice = (error, self, values) => SafeguardDanger.addAdviceForCall(error, fullName,
+        {self, ...Object.fromEntries(expected.map(({name}, place) => [name, values[place]]))});
 
     return function (...values) {
         const converted = values.map((value, place) => {
@@ -153,7 +155,7 @@ function adapted(signature, original) {
             try {
                 return convert(value, name);
             } catch (error) {
-                throw SafeguardDanger.addAdviceForCall(error, [this, ...values]);
+                throw addAdvice(error, this, values);
             }
         });
         // What may be null may be left out at the end.
@@ -164,7 +166,7 @@ function adapted(signature, original) {
             return fromGlib(original.apply(this, converted));
         } catch (error) {
             nameError(error);
-            throw error;
+            throw addAdvice(error, this, values);
         }
     };
 }
@@ -279,6 +281,7 @@ function addFilling(klass, signature) {
         let made = null;
         try {
             made = original.apply(this, given);
+            SafeguardDanger.keepIterators(contents);
             return values[n] ? fill(made, contents) : made;
         } catch (error) {
             if (!values[n])
@@ -308,9 +311,9 @@ function addPromise(holder, name, last) {
     };
 }
 
-function adaptFunctions(holder, signatures) {
+function adaptFunctions(holder, signatures, prefix = '') {
     for (const [name, signature] of Object.entries(signatures)) {
-        holder[name] = adapted(signature, holder[name]);
+        holder[name] = adapted(prefix + name, signature, holder[name]);
         if (name.endsWith('_async'))
             addPromise(holder, name, signature.length - 1);
     }
@@ -342,8 +345,8 @@ function addProperties(klass, {methods, properties, enumerations}) {
 
 function adaptClass(klass, name, signatures, Record) {
     const {own, methods} = signatures;
-    adaptFunctions(klass, own);
-    adaptFunctions(klass.prototype, methods);
+    adaptFunctions(klass, own, `${name}.`);
+    adaptFunctions(klass.prototype, methods, `${name}.`);
     addProperties(klass, signatures);
     Object.keys(own).forEach(each => addAlias(klass, each));
     if (own.new && klass.prototype instanceof Record)

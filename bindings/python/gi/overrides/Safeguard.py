@@ -69,14 +69,17 @@ __all__ = []
 
 # --- help()
 
+def _full_name(info):
+    holder = info.get_container()
+    return info.get_name() if holder is None else f'{holder.get_name()}.{info.get_name()}'
+
+
 def _describing(describe):
     """What `describe` says of other libraries, and the manual's words of this one."""
     def say(info):
         if info.get_namespace() != 'Safeguard':
             return describe(info)
-        holder = info.get_container()
-        name = info.get_name() if holder is None else f'{holder.get_name()}.{info.get_name()}'
-        return DOCS.get(name) or describe(info)
+        return DOCS.get(_full_name(info)) or describe(info)
     return say
 
 
@@ -101,8 +104,10 @@ def _signature(arguments, bound):
 def _adapted(function, info, bound=False):
     """`function` with its arguments converted; if `bound`, the object comes before them."""
     declared = values.arguments_of(info)
+    full_name = _full_name(info)
+    names = ['self'] * bound + [argument.name for argument in declared]
     if info.__name__.endswith('_async'):
-        function = values.without_progress_data(function, ['self'] * bound + [argument.name for argument in declared])
+        function = values.without_progress_data(function, names)
     takes = [argument.taker() for argument in declared]
     by_name = {name: (argument.name, take) for argument, take in zip(declared, takes)
                for name in (argument.name, argument.shown)}
@@ -111,16 +116,27 @@ def _adapted(function, info, bound=False):
     all_takes = [lambda value: value] * bound + takes
     expected = len(all_takes)
     last, take_last = expected - 1, takes[-1] if len(takes) == 1 else None
+    present_at = names.index('present') if 'present' in names else None
 
     def convert(arguments, named):
         for name in [name for name in named if name in by_name]:
             own_name, take = by_name[name]
-            named[own_name] = take(named.pop(name))
+            named[own_name] = named.pop(name)  # kept for add_advice(), if it cannot be converted
+            named[own_name] = take(named[own_name])
         return [take(value) for take, value in zip(all_takes, arguments)] + list(arguments[expected:])
+
+    def add_advice(error, arguments, named):
+        safeguard_danger.add_advice_for_call(error, full_name, {**dict(zip(names, arguments)), **named})
 
     @functools.wraps(info)
     def call(*arguments, **named):
         try:
+            # An iterator of facts could not be read again after an error.
+            if present_at is not None:
+                if present_at < len(arguments) and hasattr(arguments[present_at], '__next__'):
+                    arguments = (*arguments[:present_at], list(arguments[present_at]), *arguments[present_at + 1:])
+                elif named and hasattr(named.get('present'), '__next__'):
+                    named['present'] = list(named['present'])
             if named or len(arguments) > expected:
                 arguments = convert(arguments, named)
             elif take_last and len(arguments) == expected:
@@ -129,15 +145,17 @@ def _adapted(function, info, bound=False):
             elif takes:
                 arguments = [take(value) for take, value in zip(all_takes, arguments)]
         except safeguard_danger.MISTAKES as error:
-            safeguard_danger.add_advice_for_call(error, [*arguments, *named.values()])
+            add_advice(error, arguments, named)
             raise
         try:
             answer = function(*arguments, **named)
         except GLib.Error as error:
             error.nick = _nick_of(error)
+            if full_name in safeguard_danger.EVENT_CALLS:
+                add_advice(error, arguments, named)
             raise
         except (TypeError, OverflowError) as error:
-            safeguard_danger.add_advice_for_call(error, [*arguments, *named.values()])
+            add_advice(error, arguments, named)
             raise
         return answer if type(answer) in as_they_are else from_glib(answer)
 
@@ -350,25 +368,33 @@ def _make(cls, *arguments, **named):
 
 def _make_record(cls, *arguments, events=None, **named):
     made = None
+    events, all_events = safeguard_danger.with_copy(events)
     try:
         made = cls.new(*arguments, **named)
         _fill_events(made, events)
     except safeguard_danger.MISTAKES as error:
         if made is None:
             made = safeguard_danger.make_stand_in(cls, [*arguments, *named.values()])
-        safeguard_danger.add_advice(error, made, None, None, events, _add_fact, _fill_events)
+        safeguard_danger.add_advice(error, made, None, None, all_events, _add_fact, _fill_events)
         raise
     return made
 
 
 def _make_case(cls, *arguments, present=None, absent=None, facts=None, events=None, **named):
-    made = cls.new(*arguments, **named)
+    made = all_facts = all_events = None
+    if facts is not None:
+        facts, all_facts = safeguard_danger.with_copy(facts)
+    if events is not None:
+        events, all_events = safeguard_danger.with_copy(events)
     try:
+        made = cls.new(*arguments, **named)
         _fill_case(made, present, absent, facts)
         if events is not None:
             _fill_events(made, events)
     except safeguard_danger.MISTAKES as error:
-        safeguard_danger.add_advice(error, made, present, facts, events, _add_fact, _fill_events)
+        if made is None:
+            made = safeguard_danger.make_stand_in(cls, [*arguments, *named.values()])
+        safeguard_danger.add_advice(error, made, present, all_facts, all_events, _add_fact, _fill_events)
         raise
     return made
 
