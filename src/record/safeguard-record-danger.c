@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Adds the advice to call 999 to a subject handle's error, if its input reports danger. */
-#include "safeguard-record-private.h"
+#include "safeguard-record-danger-private.h"
 
 #include "safeguard-error-parts-private.h"
+
+/* More than a whole form has. Each field needs an evaluation, and an error must be quick. */
+#define MAX_FIELDS_READ 500
 
 static void
 read_new_events (SafeguardRecord *self, SafeguardRecordClass *klass)
@@ -42,4 +45,27 @@ safeguard_record_fail (gpointer record, const char *rejected, GError **error)
     safeguard_error_add_danger (*error);
 
   return FALSE;
+}
+
+gboolean
+safeguard_record_reject_event (SafeguardRecord *self, SafeguardEvent *event, GError **error)
+{
+  guint n_read = 0;
+
+  SAFEGUARD_NODE_FOREACH (field, safeguard_event_peek_payload (event, NULL))
+    {
+      if (field->kind != SAFEGUARD_NODE_SCALAR)
+        continue;
+
+      int answer = safeguard_word_to_answer (field->text);
+
+      /* A "yes" reports the fact that the field is named after. Any other text may be a note. */
+      if (answer != 0)
+        safeguard_record_fail (self, answer == 1 ? field->key : field->text, error);
+      n_read++;
+      if (n_read == MAX_FIELDS_READ)
+        break;
+    }
+
+  return safeguard_record_fail (self, safeguard_event_get_event_type (event), error);
 }

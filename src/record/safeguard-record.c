@@ -2,6 +2,7 @@
 #include "safeguard-record-private.h"
 
 #include "safeguard-list-private.h"
+#include "safeguard-record-danger-private.h"
 
 /**
  * SafeguardRecord:
@@ -99,11 +100,11 @@ safeguard_record_append (SafeguardRecord *self, SafeguardEvent *event, GError **
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_DUPLICATE_EVENT, NULL, NULL,
                            "the record already has an event with the id '%.80s'", id);
-      return safeguard_record_fail (self, safeguard_event_get_event_type (event), error);
+      return safeguard_record_reject_event (self, event, error);
     }
 
   if (klass->accepts_event != NULL && !klass->accepts_event (self, event, error))
-    return safeguard_record_fail (self, safeguard_event_get_event_type (event), error);
+    return safeguard_record_reject_event (self, event, error);
   add_event (self, event);
 
   return TRUE;
