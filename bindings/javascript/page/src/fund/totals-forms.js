@@ -50,7 +50,7 @@ const startOf = ({year}) => `${year.slice(0, 4)}-04-01`;
 
 /** @param {RecordView} view */
 const dateField = view => ({at: {...view.schemas.received.properties.at, title: 'What date are these totals up to?',
-  description: 'For example, the end of last quarter. Leave this empty for today, or for the end of an earlier year.'}});
+  description: 'Leave this empty for today, or for the end of an earlier year.'}});
 
 /**
  * A later total has what is already recorded taken away, so an earlier date would count some of that twice.
