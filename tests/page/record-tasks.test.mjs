@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {after, before, test} from 'node:test';
 import {PYTHON, answered, press, saved, start, type} from './browser.mjs';
-import {evaluate} from './concern.mjs';
+import {evaluate, savedRecord} from './concern.mjs';
 import {PROGRAM} from './program.mjs';
 import {RECORDS, openRecords, recordOf} from './saved-records.mjs';
 
@@ -32,6 +32,29 @@ for (const record of RECORDS.filter(({kind}) => ['concern', 'incident', 'risk'].
     }
   });
 }
+
+test('a task that moves from the summary to the list still says how soon to do it', async () => {
+  const record = recordOf('concern', 'C-2', [
+    ['facts', '2026-12-14', {'record-keeper': 'social-worker', 'neglect': 'yes', 'eating-disorder': 'yes'}], ['referral-received', '2026-12-14']]);
+  const page = await openRecords(await pages.open(), [record]);
+  const moved = (await evaluate(pages, record)).summary.steps.filter(step => step.hidden && step.by && !step.due);
+  assert.notEqual(moved.length, 0);
+  for (const step of moved)
+    assert.ok((await page.locator('main li').filter({hasText: step.do}).textContent()).includes(step.by), step.checklist_id);
+});
+
+test('a dispute names the task that each date is for, and has a button for a task outside its stages', async () => {
+  const record = RECORDS.find(({kind}) => kind === 'dispute');
+  const page = await openRecords(await pages.open(), [record]);
+  const open = (await evaluate(pages, record)).checklist.filter(({state}) => state === 'due');
+  assert.ok((await page.innerText('.sg-stages__task:has(strong)')).startsWith(open.find(({due}) => due).name));
+
+  const task = open.find(({act}) => act === 'step-done');
+  await press(page, `Record: ${task.name}`);
+  await press(page, 'Add to the record');
+  const {checklist} = await evaluate(pages, await savedRecord(page));
+  assert.equal(checklist.find(({id}) => id === task.id).state, 'done');
+});
 
 test('the spreadsheet and the calendar follow the owner filter', async () => {
   const records = [...RECORDS.filter(({kind}) => kind !== 'concern'),

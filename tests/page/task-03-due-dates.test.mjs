@@ -56,7 +56,8 @@ task('due dates after a referral', () => pages, async ({open, check}) => {
 
   await chooseEvent(page, 'Strategy discussion held');
   await send(page, '23/12/2026', 'Add to the record');
-  assert.deepEqual(await dates(page), ['Now', 'Monday 18 January 2027', 'Thursday 25 February 2027']);
+  assert.deepEqual(await dates(page), ['Monday 18 January 2027', 'Thursday 25 February 2027']);
+  assert.match(await page.locator('main li').filter({hasText: 'Complete the section 47 enquiry'}).innerText(), /When: as soon as you can/);
   await press(page, /^(Record: )?Initial child protection conference held($|: )/);
   await press(page, 'Add to the record');
   assert.match((await rows(page, 'Done')).at(-1), /conference Done on time/);

@@ -13,9 +13,12 @@ import {idsInSummary} from '../records/tasks.js';
 
 const WRITTEN = ['began', 'by', 'challenge', 'wanted', 'responded', 'response', 'outcome'];
 
-/** @param {ChecklistItem} item @param {boolean} isInSummary if so, the stage shows only its date */
-function task({name, who, due, suggested, state}, isInSummary) {
-  return element('span', {class: 'sg-stages__task'}, isInSummary ? null : `${name}${who ? `: ${who}` : ''}${due ? '. ' : ''}`,
+/** @param {ChecklistItem} item */
+export const isInStage = item => Boolean(item.section) && /^(challenge|response|outcome|stage)\//.test(item.id);
+
+/** @param {ChecklistItem} item */
+function task({name, who, due, suggested, state}) {
+  return element('span', {class: 'sg-stages__task'}, `${name}${who ? `: ${who}` : ''}${due ? '. ' : ''}`,
     due ? element('span', {}, suggested ? 'Suggested date: ' : 'Due ', element('strong', {}, dayInWords(due, 'short'))) : null,
     state === 'overdue' ? element('span', {}, ' ', element('strong', {class: 'sg-tag sg-tag--overdue'}, 'Overdue')) : null);
 }
@@ -27,7 +30,8 @@ function stage(name, items, shown) {
   return element('li', {'aria-current': open.length > 0 ? 'step' : null},
     open.length > 0 ? element('span', {}, element('strong', {}, name), ' ',
       element('strong', {class: 'sg-tag sg-tag--confirmed'}, 'Current stage')) : name,
-    ...open.map(item => task(item, shown.has(item.id))),
+    // The summary may not give a task's date.
+    ...open.filter(item => item.due || !shown.has(item.id)).map(task),
     open.length === 0 && ended ? element('span', {class: 'sg-small'}, `Ended on ${dayInWords(ended, 'short')}`) : null);
 }
 
@@ -37,7 +41,7 @@ function stage(name, items, shown) {
  */
 export function stagesOf(view) {
   const {checklist, result} = view.evaluation;
-  const items = checklist.filter(item => item.section && /^(challenge|response|outcome|stage)\//.test(item.id));
+  const items = checklist.filter(isInStage);
   const names = [...new Set(items.map(item => String(item.section)))];
   const process = result.dispute?.result.ladder;
   return names.length === 0 ? null : element('section', {'aria-labelledby': 'stages'},

@@ -93,10 +93,11 @@ export const stateLine = item => element('span', {class: 'sg-checklist__state'},
 function row(view, item, {open, timescaleOf}) {
   const buttons = itemButtons(view, item, open);
   const hasChoices = outcomesOf(view, item).length > 0;
-  const contact = view.evaluation.summary.steps.find(step => step.checklist_id === item.id)?.contact;
+  const {contact, by} = view.evaluation.summary.steps.find(step => step.checklist_id === item.id) ?? {};
   return element('li', {},
     element('div', {}, element('span', {class: 'sg-typed'}, item.state === 'done' ? item.done_label : item.to_do_label),
       item.who && canRecord(item) ? element('span', {class: 'sg-small'}, `Who: ${item.who}`) : null,
+      by && !item.due ? element('span', {class: 'sg-small'}, `When: ${by}`) : null,
       contact ? element('span', {class: 'sg-small'}, 'Contact: ', ...contactText(contact)) : null,
       timescaleOf?.(item) ?? stateLine(item),
       item.ended_because ? element('span', {class: 'sg-small sg-typed'}, item.ended_because) : null,

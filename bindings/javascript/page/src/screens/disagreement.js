@@ -3,7 +3,7 @@
 // A professional disagreement, from a dispute record.
 import {answerCard} from '../answer.js';
 import {CHILD_FIRST, firstForm, openStep, schemas} from '../disagreement/forms.js';
-import {challengeOf, stagesOf} from '../disagreement/stages.js';
+import {challengeOf, isInStage, stagesOf} from '../disagreement/stages.js';
 import {upgrade} from '../disagreement/upgrade.js';
 import {button, element, paragraph} from '../elements.js';
 import {copyDetails} from '../rules/copy.js';
@@ -65,6 +65,18 @@ function stepsOf(view, first) {
 }
 
 /**
+ * Returns the agreed actions, and any other open task that would not be shown with a button.
+ * @param {RecordView} view
+ */
+function tasksOutsideStages({evaluation: {checklist, summary}}) {
+  return checklist.filter(item => {
+    const hasOwnButton = String(item.act) in BUTTONS && summary.steps.some(step => step.checklist_id === item.id);
+    const isShown = isInStage(item) || hasOwnButton;
+    return 'action' in item.fields || (isOpen(item) && !isShown);
+  });
+}
+
+/**
  * If there is no date, the strip at the top says who acts, or to ask for the area's own policy.
  * @param {RecordView} view
  * @param {import('../types').Summary} summary
@@ -95,9 +107,9 @@ export const disagreement = {
   },
   sections(view) {
     const first = firstSteps(view);
-    const {answer, tasks} = summaryAndTasks(view, {makeCard: summary => answerOf(view, summary), title: 'Agreed actions',
+    const {answer, tasks} = summaryAndTasks(view, {makeCard: summary => answerOf(view, summary),
       firstButtons: first.length > 0 ? element('div', {class: 'sg-screen sg-first-step sg-buttons'}, ...buttonsFor(view, first)) : undefined,
-      items: view.evaluation.checklist.filter(item => 'action' in item.fields)});
+      items: tasksOutsideStages(view)});
     return {
       answer,
       beside: [paragraph(CHILD_FIRST, 'sg-note'), stagesOf(view),
