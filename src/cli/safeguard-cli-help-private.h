@@ -10,5 +10,6 @@ int safeguard_cli_print_usage (FILE *stream, gboolean lists_all);
 int safeguard_cli_print_family (const char *word);
 /* Prints the help for the subject that @words name. Returns FALSE if they do not name one. */
 gboolean safeguard_cli_print_subject (char **words, guint n_words);
-/* The lines that show how to start a record for the subject called @name, or NULL. */
-const char *safeguard_cli_find_subject_guide (const char *name);
+/* How to start a record for the subject that is called @word, or @word and then @next. Returns NULL
+ * if there is no such subject. @next may be NULL. */
+const char *safeguard_cli_find_subject_guide (const char *word, const char *next);

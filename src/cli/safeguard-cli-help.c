@@ -134,9 +134,13 @@ find_subject (const char *name)
 }
 
 const char *
-safeguard_cli_find_subject_guide (const char *name)
+safeguard_cli_find_subject_guide (const char *word, const char *next)
 {
-  const Entry *subject = find_subject (name);
+  g_autofree char *both = g_strjoin (" ", word, next, NULL);
+  const Entry *subject = find_subject (both);
+
+  if (subject == NULL)
+    subject = find_subject (word);
 
   return subject != NULL ? subject->guide : NULL;
 }

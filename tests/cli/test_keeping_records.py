@@ -426,6 +426,7 @@ class Words(RecordTest):
 
     def test_a_subject_gets_its_kind_of_record(self):
         for words, kind in (('new rapid-review', 'incident'), ('new escalation x.json --area leeds', 'dispute'),
+                            ('new rapid review x.json', 'incident'), ('new pooled fund x.json', 'fund'),
                             ('thresholds', 'concern'), ('rapid review', 'incident'), ('funding', 'fund')):
             with self.subTest(words):
                 status, _, said = self.run_command(*words.split())
