@@ -116,6 +116,7 @@ class OtherNamesTest(Case):
 
     def test_the_summary_says_what_was_recorded(self):
         for name, stored in (('rapid-review-started', 'rapid-review-convened'),
+                             ('serious-incident-notification', 'notification-sent'),
                              ('rapid-review-held', 'review-undertaken'), ('lcspr', 'local-review-decided')):
             with self.subTest(name):
                 incident = self.start(name)

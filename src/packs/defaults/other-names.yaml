@@ -9,7 +9,8 @@ events:
     To record asking for the returns, use 'information-requested'.
   rapid-review: &review-completed This says that the rapid review is complete. To record only its meeting, use 'rapid-review-convened'.
   rapid-review-held: *review-completed
-  notified: This says that the national panel was notified.
+  notified: &notified This says that the national panel was notified.
+  serious-incident-notification: *notified
   aware: This says that the council became aware of the incident, which starts the time for notifying.
   published: This says that the report of the local review was published.
   cspr: &review-decided This says that the partners decided to hold the review.
