@@ -101,6 +101,7 @@ class ErrorsTest(unittest.TestCase):
                 ('concern', 'plan-not-ended', 'no-child-protection-plan'),
                 ('concern', 'case-not-closed', 'case-closed'), ('concern', 'case-not-closed', 'early-help-ended'),
                 ('concern', 'child-not-seen', 'child-seen'), ('concern', 'care-plan-made', 'care-order-made'),
+                ('concern', 'care-order-ended', 'care-order-made'), ('concern', 'case-reopened', 'case-closed'),
                 ('concern', 'early-help-started', 'early-help-ended'), ('fund', 'unpaid', 'paid'),
                 ('incident', 'notification-not-sent', 'notification-sent')):
             with self.subTest(event):
@@ -136,6 +137,17 @@ class ErrorsTest(unittest.TestCase):
 
     def test_an_everyday_word_is_not_a_typo_for_a_fact(self):
         self.assertEqual(list_items(self.reject('fund', 'overdue').remedy)[0], 'due')
+
+    def test_a_possible_typo_for_a_fact_is_offered_as_a_guess(self):
+        for kind in ('incident', 'dispute'):
+            for event, is_guess in (('child-lied', True), ('child-deid', True), ('child-died', False)):
+                with self.subTest(kind=kind, event=event):
+                    remedy = self.reject(kind, event).remedy
+                    self.assertIn('facts child-died=yes', remedy)
+                    self.assertEqual(('only if' in remedy, 'list_event_types' in remedy), (is_guess, is_guess))
+
+    def test_a_bruise_is_not_only_about_a_baby(self):
+        self.assertIn('unexplained-injury', list_items(self.reject('concern', 'has-a-bruise').remedy))
 
     def test_a_partner_who_paid_is_offered_income(self):
         self.assertEqual(list_items(self.reject('fund', 'paid', partner='police', pounds=1).remedy)[0], 'received')
