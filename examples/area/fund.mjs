@@ -7,9 +7,9 @@ import {Area} from 'libsafeguard';
 const pounds = pence => (Number(pence) / 100).toLocaleString('en-GB', {minimumFractionDigits: 2}).padStart(12);
 
 const fund = (await Area.open('leeds', {packs: ['ours.yaml']})).create('fund');
-for (const [from, pence] of Object.entries({'local-authority': 12000000, 'health': 6000000, 'police': 2000000}))
-  fund.add('received', {from, pence});
-fund.add('spent', {heading: 'partnership-work', pence: 4500000});
+for (const [from, amount] of Object.entries({'local-authority': 120000, 'health': 60000, 'police': 20000}))
+  fund.add('received', {from, pounds: amount});
+fund.add('spent', {heading: 'partnership-work', pounds: 45000});
 const statement = fund.evaluate().fund;
 for (const line of statement ? [...statement.income, ...statement.expenditure] : [])
   console.log(line.name.padEnd(40) + pounds(line.pence));
