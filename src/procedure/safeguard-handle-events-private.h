@@ -6,6 +6,7 @@
 /* Yes if the event @type reports an immediate risk to a child, and no if it ends one. @type may be
  * NULL. */
 SafeguardAnswer safeguard_procedure_read_danger (const SafeguardProcedure *self, const char *type);
-/* Before @self is shared: says so if @proceeding has an agreed date, which only a record uses. */
-void safeguard_proceeding_ruling_note_agreed_date (SafeguardProceedingRuling *self,
-                                                   SafeguardProceeding *proceeding);
+/* Before @self is shared: says so if @proceeding has an agreed date or a joint escalation, which
+ * only a record follows. */
+void safeguard_proceeding_ruling_note_left_out (SafeguardProceedingRuling *self,
+                                                SafeguardProceeding *proceeding);

@@ -217,7 +217,7 @@ class AgreementTest(unittest.TestCase):
             answers.append(as_json(handle))
         self.assert_same(answers, 'result', 'stage')
         self.assert_same(answers, 'summary', 'danger')
-        self.assertEqual(len(recommends_record(handle)), kind == 'Agreed dates')
+        self.assertEqual(len(recommends_record(handle)), kind is not None)
         if kind is None:
             self.assertLessEqual(open_clocks(as_json(result)['result']['due']), open_clocks(as_json(handle)['clocks']))
         return {kind} - {None}
