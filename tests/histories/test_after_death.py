@@ -8,7 +8,8 @@ from generator import list_facts, list_indicators
 
 LIVING = re.compile(r"go(es)? home|home is safe|child's own words|keep the child|"
                     r"(see|ask|speak to|stay with|get|give|offer) the child\b|the child (is|needs|may|will)\b|"
-                    r"cares for the child|begin treatment|child feels well|is the child safe|tell the child\b",
+                    r"cares for the child|begin treatment|child feels well|is the child safe|tell the child\b|"
+                    r"when the baby is due|wait for the birth|plan for the baby",
                     re.IGNORECASE)
 KEEPERS = [Case('rutland').then(f'facts age=9 record-keeper={role}') for role in ('teacher', 'social-worker')]
 
@@ -47,6 +48,12 @@ class AfterDeath(unittest.TestCase):
             [task] = [task for task in before.view.tasks if task.step == step]
             self.assertIn(task, after.view.tasks)
             self.assertTrue(any(item.id.startswith('check-siblings') for item in after.result.checklist))
+
+    def test_a_report_from_before_the_birth_keeps_its_tasks(self):
+        before = Case('rutland').then('facts record-keeper=teacher unborn-child domestic-abuse')
+        after = before.then('child-death-known')
+        self.assert_is_reworded(after)
+        self.assertLessEqual({'refer-unborn-baby', 'plan-for-baby'}, {task.step for task in after.view.tasks})
 
     def test_999_stays_first(self):
         for fact in 'immediate-danger', 'overdose':
