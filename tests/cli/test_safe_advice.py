@@ -84,9 +84,11 @@ class EveryFact(AdviceTest):
                         # With no duty, facts lead to a question, and a note to the safeguarding lead.
                         # A note starts no strategy discussion or response to a death until it is confirmed.
                         only_by_id = ('find-out', 'strategy-discussion', 'child-death-', 'review-after-death')
-                        self.assertLessEqual({step['do'] for step in by_id['summary']['steps']
+                        # Steps are worded for a death only once it is confirmed, so their ids are compared instead.
+                        member = 'checklist_id' if 'child-died' in stated(by_words) else 'do'
+                        self.assertLessEqual({step[member] for step in by_id['summary']['steps']
                                               if not step['checklist_id'].startswith(only_by_id)},
-                                             {step['do'] for step in by_words['summary']['steps']})
+                                             {step[member] for step in by_words['summary']['steps']})
 
 
 class Members(AdviceTest):
