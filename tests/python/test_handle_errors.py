@@ -3,10 +3,8 @@
 import json
 import unittest
 
-import gi
-
-gi.require_version('Safeguard', '1')
-from gi.repository import GLib, Safeguard  # noqa: E402
+from gi.repository import GLib
+from recording import Safeguard
 
 DAY = '2026-09-07'
 DANGER = 'immediate-danger'

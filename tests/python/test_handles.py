@@ -14,10 +14,8 @@ import random
 import re
 import unittest
 
-import gi
-
-gi.require_version('Safeguard', '1')
-from gi.repository import GLib, Safeguard  # noqa: E402
+from gi.repository import GLib
+from recording import Safeguard
 
 START = datetime.date(2026, 9, 7)
 PLACES = [('rutland', START), ('kent', START), ('leeds', START), ('stockport', datetime.date(2019, 10, 1)),
@@ -259,6 +257,23 @@ class ConcernTest(unittest.TestCase):
         result = LEEDS.ask_concern({'additional-need': True, 'sexual-abuse': False}, [('sexual-abuse', 0)], 0)
         self.assertGreaterEqual(result.summary.action, Safeguard.Action.REFER_TODAY)
 
+    def test_nor_does_it_withdraw_an_overdose_under_another_name(self):
+        for name in 'overdose', 'overdosed', 'took-an-overdose', 'swallowed-something-harmful', 'poisoning':
+            result = LEEDS.ask_concern({'additional-need': True, 'overdose': False}, [(name, 0)], 0)
+            self.assertTrue(result.summary.is_danger(), name)
+
+    def test_nor_does_it_withdraw_an_event_whose_date_is_still_to_come(self):
+        result = LEEDS.ask_concern({'additional-need': True, 'overdose': False}, [('overdose', 1)], 0)
+        self.assertTrue(result.summary.is_danger())
+
+    def test_an_allegation_is_due_with_the_designated_officer_in_one_working_day(self):
+        events = [('allegation-known', 0)]
+        result = LEEDS.ask_concern({'additional-need': True}, events, 3)
+        self.assertEqual(read_clock(result, 'lado-informed'), ('2026-09-08', 'overdue'))
+        self.assertIn('2026-09-08', step_dates(result))
+        result = LEEDS.ask_concern({'additional-need': True}, events + [('designated-officer-informed', 1)], 3)
+        self.assertEqual([clock.id for clock in result.clocks if clock.is_overdue()], [])
+
     def test_nor_does_it_after_a_referral_is_decided(self):
         facts = {'additional-need': True, 'neglect': False, 'significant-harm': False, 'immediate-danger': False}
         result = LEEDS.ask_concern(facts, [('neglect', 0), ('referral-received', 1), ('referral-decided', 1)], 2)
@@ -388,6 +403,12 @@ class IncidentTest(unittest.TestCase):
         for day, n_breaches in (7, 0), (8, 1):
             events = [('authority-aware', 0), ('notification-sent', day)]
             self.assertEqual(count_late(LEEDS.ask_incident({'child-died': True, ABUSE: True}, events, 16)), n_breaches)
+
+    def test_a_decision_on_the_first_day_covers_the_facts(self):
+        for day in 0, 1:
+            events = [('authority-aware', 0), ('criteria-not-met', day)]
+            result = LEEDS.ask_incident({'child-seriously-harmed': True, ABUSE: True}, events, 30)
+            self.assertEqual([clock.id for clock in result.clocks if clock.is_overdue()], [], day)
 
     def test_an_earlier_notification_does_not_report_a_later_death(self):
         events = self.NOTIFIED + [('rapid-review-sent', 14), ('authority-aware', 42)]

@@ -60,8 +60,9 @@ safeguard_incident_import (SafeguardAreaRecord *record,
   SafeguardMoment start = safeguard_moment_from_day (
       safeguard_events_find_first_day (SAFEGUARD_RECORD (incident)->events, day));
 
-  return import_events (record, incident, error)
-         && safeguard_case_file_import (record, SAFEGUARD_CASE (incident), NULL, start, error);
+  /* The facts come first, so that a decision on the first day covers them. */
+  return safeguard_case_file_import (record, SAFEGUARD_CASE (incident), NULL, start, error)
+         && import_events (record, incident, error);
 }
 
 static void
@@ -84,6 +85,18 @@ write_judgement (gpointer judgement, SafeguardJson *json)
   safeguard_json_end_object (json);
 }
 
+/* Whether the event @type is the sign of harm @id, under any of its names. */
+static gboolean
+reports_sign (SafeguardConcern *concern, const char *type, const char *id)
+{
+  const SafeguardVocabulary *vocabulary
+      = safeguard_facts_get_vocabulary (SAFEGUARD_CASE (concern)->facts);
+
+  return safeguard_thresholds_is_sign (concern->thresholds, type)
+         && safeguard_vocabulary_understand (vocabulary, type)
+                == safeguard_vocabulary_find (vocabulary, id);
+}
+
 /* Whether an event up to @now says since when the fact @id has been known. */
 static gboolean
 is_dated (SafeguardConcern *concern, const char *id, SafeguardMoment now)
@@ -94,12 +107,26 @@ is_dated (SafeguardConcern *concern, const char *id, SafeguardMoment now)
   for (guint i = 0; i < events->len; i++)
     {
       const char *type = safeguard_event_get_event_type (events->pdata[i]);
-      gboolean is_other_name = rule != NULL && rule == find_event_rule (concern, type);
+      gboolean is_other_name = (rule != NULL && rule == find_event_rule (concern, type))
+                               || reports_sign (concern, type, id);
 
       if ((g_str_equal (type, id) || is_other_name)
           && safeguard_moment_compare (safeguard_event_peek_moment (events->pdata[i]), &now) <= 0)
         return TRUE;
     }
+
+  return FALSE;
+}
+
+/* Whether an event of any date reports the sign of harm @id. */
+static gboolean
+is_reported (SafeguardConcern *concern, const char *id)
+{
+  const GPtrArray *events = SAFEGUARD_RECORD (concern)->events;
+
+  for (guint i = 0; i < events->len; i++)
+    if (reports_sign (concern, safeguard_event_get_event_type (events->pdata[i]), id))
+      return TRUE;
 
   return FALSE;
 }
@@ -120,8 +147,16 @@ import_concern (SafeguardAreaRecord *record,
   safeguard_case_copy_facts (undated, SAFEGUARD_CASE (concern));
   safeguard_readings_share (concern, undated);
   SAFEGUARD_FACTS_FOREACH (fact, facts)
-    if (is_dated (concern, ids[fact], now))
-      safeguard_facts_clear (undated->facts, fact);
+    {
+      if (is_dated (concern, ids[fact], now))
+        safeguard_facts_clear (undated->facts, fact);
+      /* The handle counts a later event of harm now, so a "no" must not hide that either. */
+      else if (is_reported (concern, ids[fact]))
+        {
+          safeguard_facts_clear (undated->facts, fact);
+          safeguard_facts_set_flag (undated->facts, fact, TRUE, NULL);
+        }
+    }
   if (!safeguard_case_file_import (record, undated, NULL, safeguard_moment_from_day (now.day),
                                    error))
     return FALSE;
