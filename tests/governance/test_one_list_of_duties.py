@@ -63,6 +63,15 @@ class OneListTest(unittest.TestCase):
         self.assertEqual(next(item.done for item in record.evaluate().checklist if item.id == meeting.id),
                          datetime.date(2018, 2, 1))
 
+    def test_a_meeting_with_an_agreed_date_is_due_on_it(self):
+        record = open_record('devon', '2026-08-10', now='2026-12-22')
+        record.add('redated', at='2026-08-25', step='executive-meeting', due='2026-09-10', reason='Agreed')
+        for date, state in ('2026-09-01', 'due'), ('2026-09-11', 'overdue'):
+            meeting = list_duties(record.evaluate(date))['executive-meeting']
+            self.assertEqual((meeting.state, meeting.due), (state, datetime.date(2026, 9, 10)))
+        record.add('duty-done', duty='executive-meeting', at='2026-09-10')
+        self.assertEqual([item.state for item in record.evaluate('2026-09-11').checklist if item.id == meeting.id], ['done'])
+
 
 if __name__ == '__main__':
     unittest.main()

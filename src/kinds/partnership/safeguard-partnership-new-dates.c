@@ -63,6 +63,9 @@ use_new_date (SafeguardPlan *plan, SafeguardChecklistItem *item, const Safeguard
 
   if (date == NULL || (parts.clock != NULL && was_for_earlier_period (date, parts.clock)))
     return;
+  /* A duty that was waiting only for a date, such as a meeting, now has one. */
+  if (parts.state == SAFEGUARD_ITEM_STATE_LATER && parts.due == 0)
+    parts.state = SAFEGUARD_ITEM_STATE_DUE;
   if (safeguard_new_date_apply (date, &parts))
     safeguard_checklist_item_set_parts (item, &parts);
   safeguard_new_date_summarise (date, plan, item);
