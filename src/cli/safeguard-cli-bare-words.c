@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "safeguard-cli-change-private.h"
-#include "safeguard-name-words-private.h"
 
 #define HOW_TO_WRITE "Write NAME=VALUE, with quotes around spaces, as in text='He is often hungry'."
 
@@ -21,17 +20,14 @@ join_words (SafeguardCommand *command, guint position)
   return g_utf8_make_valid (words->str, -1);
 }
 
-/* The error that the library would give for @type with the fields of @change, or NULL. The record
- * is not saved. (transfer full) */
+/* The library's answer for @type with the fields of @change. The record is not saved.
+ * (transfer full) */
 static JsonObject *
 try_entry (SafeguardCommand *command, JsonObject *change, const char *type)
 {
   json_object_set_string_member (change, "type", type);
 
-  g_autoptr (JsonObject) answer = safeguard_cli_send_file (command, "record-add", change);
-  JsonObject *error = safeguard_json_object (answer, "error");
-
-  return error != NULL ? json_object_ref (error) : NULL;
+  return safeguard_cli_send_file (command, "record-add", change);
 }
 
 static void
@@ -51,19 +47,30 @@ print_error (JsonObject *error, const char *message)
 
 /* @words name an event whose form is @schema. */
 static void
-offer_hyphens (SafeguardCommand *command, char *words, JsonObject *schema)
+offer_hyphens (SafeguardCommand *command, JsonObject *change, char *words, JsonObject *schema)
 {
   g_autofree char *type = g_strdelimit (g_ascii_strdown (g_strstrip (words), -1), " ", '-');
 
-  if (safeguard_name_is_future (type))
-    safeguard_command_misuse (command, "those words are about something that has not happened yet\n"
-                                       "Add the event after it happens. To record a plan, use "
-                                       "'safeguard add FILE note text=TEXT'.");
+  /* A compact answer has the event only as text. */
+  json_object_set_boolean_member (change, "compact", FALSE);
+
+  g_autoptr (JsonObject) answer = try_entry (command, change, type);
+  const char *label = safeguard_json_text (schema, "title");
+  /* The library keeps a name only if it could mean something else, such as a plan to act. */
+  gboolean is_doubtful
+      = safeguard_json_text (safeguard_json_object (answer, "event"), "entered-as") != NULL;
+
+  if (is_doubtful)
+    safeguard_command_misuse (command,
+                              "those words would record that this has already happened: %s\n"
+                              "To find the right event, use 'safeguard add FILE --list'. "
+                              "To record a plan, use 'safeguard add FILE note text=TEXT'.",
+                              label);
   else
     safeguard_command_misuse (command,
                               "the name of an event is one word, with hyphens\n"
                               "Use 'safeguard add FILE %s' if it says what happened (%s).",
-                              type, safeguard_json_text (schema, "title"));
+                              type, label);
 }
 
 static gboolean
@@ -128,7 +135,7 @@ safeguard_cli_reject_bare_words (SafeguardCommand *command, JsonObject *change, 
 
   if (position <= 2 && json_object_has_member (as_whole, "schema"))
     {
-      offer_hyphens (command, whole, safeguard_json_object (as_whole, "schema"));
+      offer_hyphens (command, change, whole, safeguard_json_object (as_whole, "schema"));
       return;
     }
 
@@ -142,7 +149,8 @@ safeguard_cli_reject_bare_words (SafeguardCommand *command, JsonObject *change, 
       safeguard_cli_change_set (change, command, NULL, "?", words);
     }
 
-  g_autoptr (JsonObject) error = try_entry (command, change, has_type ? type : whole);
+  g_autoptr (JsonObject) answer = try_entry (command, change, has_type ? type : whole);
+  JsonObject *error = safeguard_json_object (answer, "error");
   g_autofree char *no_name = g_strdup_printf ("field %u has no name. " HOW_TO_WRITE, position - 1);
 
   if (has_type && error != NULL)

@@ -20,6 +20,9 @@ JsonObject *safeguard_cli_facts_update (SafeguardCliFacts *self, JsonObject *cha
 /* The short form's question whose options are the signs of harm, or NULL. Each question is given
  * only once. (transfer none) */
 JsonObject *safeguard_cli_facts_take_signs (SafeguardCliFacts *self);
+/* The facts that a new record asks about first, if this record's form leaves them out because they
+ * have earlier answers. They then count as asked. (transfer full) */
+char **safeguard_cli_facts_take_answered (SafeguardCliFacts *self);
 /* The name of the next field, or NULL if there is none. @field gets its schema. Both last until the
  * next update. */
 const char *safeguard_cli_facts_take_field (SafeguardCliFacts *self, JsonObject **field);

@@ -144,6 +144,41 @@ safeguard_cli_facts_take_signs (SafeguardCliFacts *self)
   return NULL;
 }
 
+/* The answer for a new record with the same area and kind as the command's. (transfer full) */
+static JsonObject *
+open_blank (SafeguardCommand *command)
+{
+  g_autoptr (JsonObject) stored = safeguard_cli_send_file (command, "record-open", NULL);
+  g_autoptr (JsonObject) keys = json_object_new ();
+
+  json_object_set_string_member (keys, "policy", safeguard_json_text (stored, "area"));
+  json_object_set_string_member (keys, "kind", safeguard_json_text (stored, "kind"));
+
+  return safeguard_cli_send (command, "record-open", keys, NULL);
+}
+
+char **
+safeguard_cli_facts_take_answered (SafeguardCliFacts *self)
+{
+  g_autoptr (JsonObject) blank = open_blank (self->command);
+  JsonObject *summary = safeguard_json_object (blank, "summary");
+  JsonObject *fields = safeguard_json_object (self->first_form, "properties");
+  g_autoptr (GStrvBuilder) names = g_strv_builder_new ();
+
+  for (guint i = 0; i < safeguard_json_length (summary, "questions"); i++)
+    {
+      const char *name
+          = safeguard_json_text (safeguard_json_element (summary, "questions", i), "fact");
+
+      if (json_object_has_member (fields, name))
+        continue;
+      g_hash_table_add (self->asked, g_strdup (name));
+      g_strv_builder_add (names, name);
+    }
+
+  return g_strv_builder_end (names);
+}
+
 const char *
 safeguard_cli_facts_take_field (SafeguardCliFacts *self, JsonObject **field)
 {

@@ -414,6 +414,13 @@ class Words(RecordTest):
         self.assertIn('text=TEXT', said)
         self.assertNotIn('-sent', said)
 
+    def test_a_name_that_means_another_act_is_not_recommended(self):
+        self.new('incident')
+        status, _, said = self.run_command('add', 'r.json', 'rapid', 'review', 'started')
+        self.assertEqual((status, self.events()), (2, []))
+        self.assertIn('--list', said)
+        self.assertNotIn('rapid-review-started', said)
+
     def test_a_fact_keeps_its_answer(self):
         self.new('concern')
         for words, entry in (('neglect no', 'neglect=no'), ('facts neglect No', 'neglect=no'),
@@ -508,6 +515,18 @@ class Terminal(RecordTest):
                          ['at', 'immediate-danger', 'record-keeper', 'signs-of-harm', 'signs-of-harm', 'signs'])
         self.assertNotIn('bullying', asked)
         self.assertEqual([(event['signs-of-harm'], event['sexual-abuse']) for event in self.events()], [('yes', 'yes')])
+
+    def test_an_earlier_no_does_not_hide_a_new_report(self):
+        self.new('concern', 'facts immediate-danger=no signs-of-harm=no likely-significant-harm=no at=yesterday')
+        asked = self.fill_in('facts', {'signs-of-harm': ['yes'], 'signs': ['signs of sexual abuse']})
+        self.assertEqual(asked[:2], ['immediate-danger', 'signs-of-harm'])
+        self.assertEqual(asked.count('signs-of-harm'), 1)
+        self.assertEqual(self.events()[-1]['sexual-abuse'], 'yes')
+
+    def test_an_earlier_no_does_not_hide_a_death(self):
+        self.new('incident', 'facts child-died=no child-seriously-harmed=yes at=yesterday')
+        self.fill_in('facts', {'child-died': ['yes']})
+        self.assertEqual(self.events()[-1]['child-died'], 'yes')
 
     def test_an_incidents_facts_start_with_the_death_and_can_include_any_other(self):
         self.new('incident')
