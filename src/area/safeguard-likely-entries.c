@@ -314,6 +314,22 @@ score_unmatched (const SafeguardTypedEntry *entry, const SafeguardFields *event)
   return safeguard_actions_get_title (event->type) != NULL ? 1 : 2;
 }
 
+/* Such an event would otherwise be the only match for "child-at-risk". */
+static gboolean
+is_unasked_all_clear (const SafeguardTypedEntry *entry, const SafeguardFields *event)
+{
+  const SafeguardNode *all_clears
+      = safeguard_node_get (safeguard_entry_names_get ("all-clears"), entry->kind);
+
+  if (all_clears == NULL)
+    return FALSE;
+  SAFEGUARD_NODE_FOREACH (listed, all_clears)
+    if (g_str_equal (listed->text, event->type))
+      return safeguard_name_adds_negative (entry->type, event->type);
+
+  return FALSE;
+}
+
 GPtrArray *
 safeguard_likely_events (const SafeguardTypedEntry *entry,
                          const GPtrArray *all,
@@ -332,7 +348,8 @@ safeguard_likely_events (const SafeguardTypedEntry *entry,
         g_ptr_array_add (likely, event);
       else if (g_str_equal (event->type, SAFEGUARD_EVENT_NOTE))
         note = event;
-      else if (!safeguard_name_is_opposite (entry->type, event->type, event->title))
+      else if (!safeguard_name_is_opposite (entry->type, event->type, event->title)
+               && !is_unasked_all_clear (entry, event))
         g_ptr_array_add (events, event);
     }
 

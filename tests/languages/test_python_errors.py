@@ -103,6 +103,7 @@ class ErrorsTest(unittest.TestCase):
                 ('concern', 'child-not-seen', 'child-seen'), ('concern', 'care-plan-made', 'care-order-made'),
                 ('concern', 'care-order-ended', 'care-order-made'), ('concern', 'case-reopened', 'case-closed'),
                 ('concern', 'early-help-started', 'early-help-ended'), ('fund', 'unpaid', 'paid'),
+                ('risk', 'child-at-risk', 'immediate-risk-ended'), ('risk', 'child-unsafe', 'immediate-risk-ended'),
                 ('incident', 'notification-not-sent', 'notification-sent')):
             with self.subTest(event):
                 error = self.reject(kind, event)
