@@ -105,6 +105,13 @@ class ChoicesTest(Case):
         case.correct(entry, 'The approval is temporary', placement_type='temporary-carer')
         self.assertEqual(find_notices(case, "'temporary-carer'"), [])
 
+    def test_foster_care_is_not_explained_after_an_older_version_corrects_it(self):
+        case = AREA.create('concern')
+        case.add('became-looked-after', placement_type='foster-care')
+        stored = json.loads(case.to_json())
+        stored['events'][0]['placement-type'] = 'temporary-carer'
+        self.assertEqual(find_notices(AREA.load(json.dumps(stored)), "'foster-care'"), [])
+
 
 class OtherNamesTest(Case):
     def start(self, name):
