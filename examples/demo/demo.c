@@ -80,13 +80,13 @@ static const Entry dispute[] = {
 
 static const Entry fund[] = {
     {1, "The council pays its share", SAFEGUARD_FUND_EVENT_RECEIVED,
-     {{"from", "local-authority"}, {"pence", "12000000"}}},
+     {{"from", "local-authority"}, {"pounds", "120000"}}},
     {1, "Health pays its share", SAFEGUARD_FUND_EVENT_RECEIVED,
-     {{"from", "health"}, {"pence", "6000000"}}},
+     {{"from", "health"}, {"pounds", "60000"}}},
     {1, "The police pay their share", SAFEGUARD_FUND_EVENT_RECEIVED,
-     {{"from", "police"}, {"pence", "2000000"}}},
+     {{"from", "police"}, {"pounds", "20000"}}},
     {1, "Training is paid for", SAFEGUARD_FUND_EVENT_SPENT,
-     {{"heading", "training"}, {"pence", "4500000"}}},
+     {{"heading", "training"}, {"pounds", "45000"}}},
     {0},
 };
 

@@ -91,7 +91,7 @@ enter(dispute, 2, 'The managers agree', Safeguard.DISPUTE_EVENT_RESOLVED);
 
 const fund = start(Safeguard.KIND_FUND, '5. The pooled fund: three partners pay in');
 enter(fund, 1, 'The council pays its share', Safeguard.FUND_EVENT_RECEIVED,
-    {from: 'local-authority', pence: 12000000});
-enter(fund, 1, 'Health pays its share', Safeguard.FUND_EVENT_RECEIVED, {from: 'health', pence: 6000000});
-enter(fund, 1, 'The police pay their share', Safeguard.FUND_EVENT_RECEIVED, {from: 'police', pence: 2000000});
-enter(fund, 1, 'Training is paid for', Safeguard.FUND_EVENT_SPENT, {heading: 'training', pence: 4500000});
+    {from: 'local-authority', pounds: 120000});
+enter(fund, 1, 'Health pays its share', Safeguard.FUND_EVENT_RECEIVED, {from: 'health', pounds: 60000});
+enter(fund, 1, 'The police pay their share', Safeguard.FUND_EVENT_RECEIVED, {from: 'police', pounds: 20000});
+enter(fund, 1, 'Training is paid for', Safeguard.FUND_EVENT_SPENT, {heading: 'training', pounds: 45000});
