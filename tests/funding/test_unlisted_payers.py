@@ -81,6 +81,14 @@ class UnlistedPayers(unittest.TestCase):
         record.retract(entry, 'A mistake')
         self.assertEqual(record.evaluate(SALFORD[1]).fund.income_total, 0)
 
+    def test_a_year_that_is_entered_later_keeps_its_own_rules(self):
+        for name, day in SALFORD, STOCKPORT:
+            record = area(name, '2026-10-03').create('fund')
+            record.add('received', at=day, from_='police', pence=100)
+            before = {finding.code for finding in record.evaluate(day).findings}
+            record.add('received', at=day, from_='NSPCC', pence=100)
+            self.assertEqual({finding.code for finding in record.evaluate(day).findings}, before)
+
     def test_an_import(self):
         record = paid_by(area(*SALFORD), 'police')
         mapping = {'safeguard-mapping': 1, 'source': 'bank', 'columns': {'date': 'Date', 'amount': 'Amount'},
