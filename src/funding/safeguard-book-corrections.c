@@ -51,14 +51,16 @@ correct_commitment (SafeguardBook *self,
   if (commitment == NULL)
     return;
   before = safeguard_commitment_rest (commitment);
-  if (!paid)
-    {
-      commitment->pence += difference;
-      return;
-    }
-  commitment->paid += difference;
+  if (paid)
+    commitment->paid += difference;
+  else
+    commitment->pence += difference;
+
+  /* The correction of a commitment has moved the whole difference, even if less was outstanding. */
+  gint64 moved = paid ? 0 : difference;
+
   follow (self, act, self->commitments, self->committed[commitment->heading],
-          before - safeguard_commitment_rest (commitment));
+          before + moved - safeguard_commitment_rest (commitment));
 }
 
 /* Every commitment reads this list, so a year has only its last amount and the sum of the others.

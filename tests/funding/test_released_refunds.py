@@ -56,6 +56,16 @@ class Refunds(unittest.TestCase):
         self.check(1_000, 0)
         self.assertEqual(self.fund.find('paid-over-commitment'), [])
 
+    def test_lowering_a_released_commitment_leaves_nothing_committed(self):
+        self.release()
+        self.fund.add('corrected', '2026-10-01', 1_000, entry=self.order, reason='Final price')
+        self.check(1_000, 0)
+
+    def test_raising_an_overpaid_commitment_leaves_nothing_committed(self):
+        self.fund.add('paid', '2026-07-01', 5_000, commitment=self.order)
+        self.fund.add('corrected', '2026-10-01', 6_000, entry=self.order, reason='Final price')
+        self.check(6_000, 0)
+
     def test_raising_the_commitment_opens_only_the_extra(self):
         self.release()
         self.refund()
