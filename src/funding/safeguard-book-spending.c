@@ -62,12 +62,13 @@ safeguard_book_except_act (SafeguardBook *self,
                            const char *clause,
                            const char *other)
 {
-  /* The id of an imported row or a commitment means nothing to a reader. Programs may still read a
-   * commitment's id from "what". */
+  /* The id of an imported row, a commitment or a payment means nothing to a reader. Programs may
+   * still read the last two from "what". */
   const char *heading = safeguard_book_name_subject (self, act);
   g_autofree char *what
       = act->source_hash != 0 ? g_strdup (heading) : safeguard_fund_act_describe (act);
-  const char *label = act->type == SAFEGUARD_FUND_COMMITTED ? heading : what;
+  gboolean has_heading = safeguard_book_find_heading (self, act) >= 0;
+  const char *label = has_heading || act->type == SAFEGUARD_FUND_COMMITTED ? heading : what;
   g_autofree char *when = safeguard_moment_to_text (&act->moment);
 
   safeguard_book_except (

@@ -67,6 +67,12 @@ class Paper(unittest.TestCase):
         self.assertEqual([row[1:] for row in read_table(self.paper(), 'Held in the reserve')],
                          [[900_000, 850_000], [0, 200_000]])
 
+    def test_a_payment_is_not_named_by_its_id(self):
+        order = self.fund.add('committed', '2026-05-20', 700, heading='training')
+        payment = self.fund.add('paid', '2026-06-01', 900, commitment=order)
+        self.assertEqual(len(self.fund.find('paid-over-commitment')), 1)
+        self.assertNotRegex(self.paper().decode(), rf'\b{payment}\b')
+
     def test_a_commitment_is_named_by_what_it_is_for(self):
         order = self.fund.add('committed', '2026-05-20', 90_000, heading='Annual conference', note='Call Jo')
         for code in 'commitment-outstanding', 'fund-over-committed':
