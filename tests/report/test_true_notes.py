@@ -28,6 +28,12 @@ class TrueNotes(unittest.TestCase):
         self.assertEqual(re.findall(r'not used +(Police|Health|Zone)',
                                     self.call('office', '--check', verb='year').stdout), ['Zone'])
 
+    def test_an_unknown_heading_is_not_taken_for_an_agency_in_silence(self):
+        self.write('training.csv', 'Course,Date,Attended,Police,Tracker B\nNeglect,14/05/2025,30,10,3\n'
+                                   'Early help,11/06/2025,40,15,4\n')
+        faults = self.call('office', '--faults', verb='year').stdout
+        self.assertEqual((faults.count('Tracker B'), faults.count('Police')), (1, 0))
+
     def test_a_total_of_suppressed_quarters_is_suppressed(self):
         for quarters, shown in ('9,<5,<5,<5', '*'), ('90,80,70,<5', '*'), ('9,<5,,8', ''):
             self.write('figures.csv', f'{QUARTERS}{REFERRALS}I2,Permanent exclusions,Number,{quarters}\n')
