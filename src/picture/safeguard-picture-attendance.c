@@ -40,7 +40,7 @@ say_seat (SafeguardSeatAttendance *seat)
 
   return minimum != NULL ? g_strdup_printf ("%u of %u; %s %s", attended, held,
                                             kinds[kind_of (seat)].says, minimum)
-                         : g_strdup_printf ("%u of %u; no minimum is set", attended, held);
+                         : g_strdup_printf ("%u of %u; no minimum is known", attended, held);
 }
 
 static char *

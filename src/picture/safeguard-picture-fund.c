@@ -216,6 +216,17 @@ add_steps (SafeguardSvg *svg, SafeguardRuling *ruling, SafeguardResult *result)
   safeguard_timeline_draw (&timeline, svg);
 }
 
+/* The text of an entry may describe danger to a child. */
+static void
+add_safety_notices (SafeguardSvg *svg, SafeguardResult *result)
+{
+  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
+  const char *const *notices = safeguard_summary_get_safety_notices (summary);
+
+  for (guint i = 0; notices[i] != NULL; i++)
+    safeguard_svg_add_text (svg, SAFEGUARD_TEXT_STYLE_ALARM, notices[i]);
+}
+
 char *
 safeguard_picture_of_fund (SafeguardRuling *ruling, SafeguardResult *result)
 {
@@ -232,6 +243,8 @@ safeguard_picture_of_fund (SafeguardRuling *ruling, SafeguardResult *result)
   SafeguardSvg *svg = safeguard_picture_begin (ruling, answer, says);
   Scale scale = {0, 0};
 
+  if (result != NULL)
+    add_safety_notices (svg, result);
   widen (&scale, income);
   widen (&scale, spent);
   add_exceptions (svg, self);

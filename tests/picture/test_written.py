@@ -56,6 +56,18 @@ class WrittenTest(unittest.TestCase):
             if one.tag in (f'{SVG}text', f'{SVG}rect', f'{SVG}circle'):
                 self.assertIsNotNone(one.get('fill'), one.attrib)
 
+    def test_a_fund_keeps_its_warning_of_danger(self):
+        fund = self.path.with_suffix('.json')
+        self.ask('new', 'fund', fund, '--area', 'leeds')
+        self.ask('add', fund, 'received', 'from=police', 'pounds=100', 'at=2026-11-16')
+        self.ask('add', fund, 'note', 'text=A child is in immediate danger, he is being attacked right now', 'at=2026-11-17')
+        notices = json.loads(self.ask('show', fund, '--at', '2026-11-17', '--json'))['summary']['safety_notices']
+        picture = self.draw('fund', 'statement', '--at', '2026-11-17', fund)
+        words = ' '.join(' '.join(picture.itertext()).split())
+        self.assertTrue(notices)
+        for notice in notices:
+            self.assertIn(notice, words)
+
     def record(self, **members):
         path = self.path.with_suffix('.json')
         path.write_text(json.dumps(members), encoding='utf-8')
@@ -150,7 +162,7 @@ class WrittenTest(unittest.TestCase):
         self.assertIn('the Corporate Director, Children and Young People: 2 of 2; '
                       'can reach the minimum of 50% or 80%; cannot miss any more meetings (1 remaining)',
                       rows(picture))
-        self.assertIn('the independent chair: 2 of 2; no minimum is set', rows(picture))
+        self.assertIn('the independent chair: 2 of 2; no minimum is known', rows(picture))
 
     def test_a_year_of_the_fund(self):
         picture = self.draw('fund', 'statement', '-p', 'stockport', '--year', '2017-18',
