@@ -104,3 +104,16 @@ test('a provisional answer says what is still unconfirmed', async () => {
   await answer('bullying', 'no');
   assert.equal(await page.locator('.sg-provisional').count(), 0);
 });
+
+test('once every suggestion is confirmed, a provisional answer says that only the seriousness is not', async () => {
+  const page = await pages.open('#concern/leeds/teacher');
+  await type(page, '#q-known', 'He came in with bruises on his arm and said dad hit him. He is often hungry and mum drinks a lot.');
+  for (const id of await page.$$eval('[id^=q-suggestion-][id$=-q-yes]', inputs => inputs.map(input => input.id))) {
+    await page.check(`#${id}`);
+    await answered(page);
+  }
+  assert.match(await page.innerText('.sg-provisional'), /how serious/);
+  await page.check('#q-fact-likely-significant-harm-q-yes');
+  await answered(page);
+  assert.equal(await page.locator('.sg-provisional').count(), 0);
+});

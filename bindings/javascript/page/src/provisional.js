@@ -11,7 +11,7 @@ export function describeUnconfirmed({suggested, hint_words: words}) {
   const open = suggested.filter(({state, said}) => state === 'open' && said !== 'denied').map(({name}) => name);
   const sentences = [
     ...open.length > 0 ? [`An automatic reading of your note suggests this, which has not been confirmed: ${open.join('; ')}.`] : [],
-    ...words ? [`The answer allows for these words in your note, and nobody has confirmed what they mean: “${words}”.`] : [],
+    ...words ? [`Nobody has confirmed how serious the risk is. Until then, the answer allows for these words in your note: “${words}”.`] : [],
   ];
   return sentences.join(' ') || 'Nobody has confirmed that the automatic reading found every concern in your note. Answer the other questions.';
 }
