@@ -84,13 +84,16 @@ check_row (const SafeguardRiskRules *risks,
 static void
 check_rows (const SafeguardRiskRules *risks, const SafeguardNode *node, SafeguardIssueLog *log)
 {
+  if (node == NULL)
+    return;
+
   const SafeguardNode *when = safeguard_node_get (node, "when");
   const char *id = when != NULL ? safeguard_rule_get_id (node) : NULL;
   int position = id != NULL ? safeguard_table_find (risks->table, id) : SAFEGUARD_NO_ROW;
 
   if (position != SAFEGUARD_NO_ROW)
     check_row (risks, position, when, log);
-  else if (node != NULL)
+  else
     SAFEGUARD_NODE_FOREACH (child, node)
       check_rows (risks, child, log);
 }

@@ -210,7 +210,7 @@ test_large_overlay (void)
   g_autofree char *path = write_large_overlay ();
   g_autoptr (SafeguardArea) area = open_area ("rutland", NULL, path);
   g_autoptr (SafeguardAreaRecord) record = safeguard_area_create (area, "concern", "c-1", NULL);
-  g_autofree char *last = g_strdup_printf ("own-%u", N_OWN_STEPS - 1);
+  g_autofree char *last = g_strdup_printf ("own-%d", N_OWN_STEPS - 1);
 
   g_remove (path);
   check_area (area);
