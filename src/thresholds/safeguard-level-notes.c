@@ -112,7 +112,7 @@ is_answered (const SafeguardNotes *notes, const char *fact)
          && strcmp (fact, SAFEGUARD_FACT_DANGER) != 0;
 }
 
-/* Harm that only the points found is checked with the question about any sign of harm. */
+/* If a note hints at harm but no sign is named, asks whether there is any sign of harm. */
 static void
 ask_about_hint (SafeguardLevelRuling *self, GPtrArray *out)
 {

@@ -81,6 +81,7 @@ add_task (Lister *self, const SafeguardCaseTask *task)
 
   if (is_undone && was_probably_done)
     return;
+  /* A record that covers only some kinds of work still lists such a duty, as not applicable. */
   if (is_undone && was_replaced && !self->is_partial)
     return;
 
