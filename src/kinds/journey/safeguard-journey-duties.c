@@ -81,7 +81,8 @@ add_task (Lister *self, const SafeguardCaseTask *task)
 
   if (is_undone && was_probably_done)
     return;
-  /* A record that covers only some kinds of work still lists such a duty, as not applicable. */
+  /* A child in a council's returns must get the same duties as in the caseload, which lists a
+   * replaced one as not applicable. */
   if (is_undone && was_replaced && !self->is_partial)
     return;
 
