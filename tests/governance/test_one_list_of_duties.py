@@ -70,7 +70,8 @@ class OneListTest(unittest.TestCase):
             meeting = list_duties(record.evaluate(date))['executive-meeting']
             self.assertEqual((meeting.state, meeting.due), (state, datetime.date(2026, 9, 10)))
         record.add('duty-done', duty='executive-meeting', at='2026-09-10')
-        self.assertEqual([item.state for item in record.evaluate('2026-09-11').checklist if item.id == meeting.id], ['done'])
+        states = {item.id: item.state for item in record.evaluate('2026-09-11').checklist}
+        self.assertEqual(states[meeting.id], 'done')
 
 
 if __name__ == '__main__':

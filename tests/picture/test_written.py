@@ -60,7 +60,8 @@ class WrittenTest(unittest.TestCase):
         fund = self.path.with_suffix('.json')
         self.ask('new', 'fund', fund, '--area', 'leeds')
         self.ask('add', fund, 'received', 'from=police', 'pounds=100', 'at=2026-11-16')
-        self.ask('add', fund, 'note', 'text=A child is in immediate danger, he is being attacked right now', 'at=2026-11-17')
+        self.ask('add', fund, 'note', 'at=2026-11-17',
+                 'text=A child is in immediate danger, he is being attacked right now')
         notices = json.loads(self.ask('show', fund, '--at', '2026-11-17', '--json'))['summary']['safety_notices']
         picture = self.draw('fund', 'statement', '--at', '2026-11-17', fund)
         words = ' '.join(' '.join(picture.itertext()).split())
