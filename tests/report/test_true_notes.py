@@ -34,6 +34,13 @@ class TrueNotes(unittest.TestCase):
         faults = self.call('office', '--faults', verb='year').stdout
         self.assertEqual((faults.count('Tracker B'), faults.count('Police')), (1, 0))
 
+    def test_an_unknown_heading_on_its_own_is_not_used(self):
+        self.write('training.csv', 'Course,Date,Attended,Tracker B\nNeglect,14/05/2025,30,3\n'
+                                   'Early help,11/06/2025,40,4\n')
+        answer = json.dumps(self.answer()[0])
+        self.assertEqual(set(re.findall(r"Not used: ('.*?') in", answer)), {"'Tracker B'"})
+        self.assertNotIn('"Tracker B"', json.dumps(self.answer()[0]['tables'].get('training_by_agency')))
+
     def test_a_total_of_suppressed_quarters_is_suppressed(self):
         for quarters, shown in ('9,<5,<5,<5', '*'), ('90,80,70,<5', '*'), ('9,<5,,8', ''):
             self.write('figures.csv', f'{QUARTERS}{REFERRALS}I2,Permanent exclusions,Number,{quarters}\n')
