@@ -16,6 +16,12 @@ COLUMNS = {'notification': 'notification-sent', 'rapid_review': 'rapid-review-se
            'local_review': 'local-review-published'}
 MODEL = yaml.safe_load((pathlib.Path(__file__).parents[2] / 'src/packs/models/model-processes.yaml').read_text())
 ABOUT_A_CHILD = {name for name, process in MODEL['governance']['procedures'].items() if process.get('about') == 'child'}
+ASSUMED = ' (due date assumed)'
+
+
+def describe_state(item):
+    state = 'late' if item.state == 'overdue' else 'due'
+    return state + ASSUMED if 'the due date is assumed' in item.to_do_label else state
 
 
 class Agreement(unittest.TestCase):
@@ -32,8 +38,8 @@ class Agreement(unittest.TestCase):
         self.assertEqual({row['due'] for row in year.table('late') if row['place']}, deadlines)
         for row in year.table('incidents'):
             for column, act in COLUMNS.items():
-                states = {(item.due, 'late' if item.state == 'overdue' else 'due') for item in items if item.act == act}
-                if states or row[column] in ('due', 'late'):
+                states = {(item.due, describe_state(item)) for item in items if item.act == act}
+                if states or str(row[column]).removesuffix(ASSUMED) in ('due', 'late'):
                     self.assertIn((row[column + '_due'], row[column]), states)
         for row in year.table('disputes'):
             if row['timing'] in ('due', 'late'):
