@@ -68,11 +68,16 @@ add_note (SafeguardCase *trial, const char *note)
 void
 safeguard_case_fill_trial (SafeguardCase *trial, SafeguardCase *from, const char *text)
 {
+  SafeguardVocabulary *own = safeguard_facts_get_vocabulary (trial->facts);
+
   safeguard_case_copy_facts (trial, from);
+  /* While two policies are compared, a case is read with the facts of both. */
+  if (safeguard_facts_get_vocabulary (trial->facts) != own)
+    safeguard_case_move (trial, own, NULL);
   if (text == NULL)
     return;
 
-  int fact = find_fact_allowing_typo (safeguard_facts_get_vocabulary (trial->facts), text);
+  int fact = find_fact_allowing_typo (own, text);
 
   if (fact != SAFEGUARD_NO_FACT)
     {
