@@ -404,11 +404,11 @@ class IncidentTest(unittest.TestCase):
             events = [('authority-aware', 0), ('notification-sent', day)]
             self.assertEqual(count_late(LEEDS.ask_incident({'child-died': True, ABUSE: True}, events, 16)), n_breaches)
 
-    def test_a_decision_on_the_first_day_covers_the_facts(self):
-        for day in 0, 1:
+    def test_a_decision_after_the_first_day_covers_the_facts(self):
+        for day, overdue in (0, True), (1, False):
             events = [('authority-aware', 0), ('criteria-not-met', day)]
             result = LEEDS.ask_incident({'child-seriously-harmed': True, ABUSE: True}, events, 30)
-            self.assertEqual([clock.id for clock in result.clocks if clock.is_overdue()], [], day)
+            self.assertEqual(read_clock(result, 'notify-panel') == ('2026-09-14', 'overdue'), overdue, day)
 
     def test_an_earlier_notification_does_not_report_a_later_death(self):
         events = self.NOTIFIED + [('rapid-review-sent', 14), ('authority-aware', 42)]

@@ -60,9 +60,10 @@ safeguard_incident_import (SafeguardAreaRecord *record,
   SafeguardMoment start = safeguard_moment_from_day (
       safeguard_events_find_first_day (SAFEGUARD_RECORD (incident)->events, day));
 
-  /* The facts come first, so that a decision on the first day covers them. */
-  return safeguard_case_file_import (record, SAFEGUARD_CASE (incident), NULL, start, error)
-         && import_events (record, incident, error);
+  /* The facts have no date, so they are entered last. Otherwise an event could end a danger or a
+   * protective step that is still current. */
+  return import_events (record, incident, error)
+         && safeguard_case_file_import (record, SAFEGUARD_CASE (incident), NULL, start, error);
 }
 
 static void
