@@ -31,7 +31,13 @@ export const nextCase = answers => Object.fromEntries(Object.entries(answers).fi
 async function earlierDanger(guide, tools, answers) {
   const {ruling, typed} = await guide.view?.(answers, tools) ?? {ruling: null, typed: []};
   const danger = mostCertain([dangerIn(ruling), await findDanger({present: typed.filter(Boolean)}, tools)]);
-  return danger && {...danger, why: null, other_notices: [...danger.other_notices, 'This warning is based on the answers entered earlier.']};
+  // The earlier note may be about another child, so nothing from it is repeated.
+  return danger && {
+    ...danger,
+    why: null,
+    unconfirmed: 'An automatic reading of the earlier note has not been confirmed.',
+    other_notices: [...danger.other_notices, 'This warning is based on the answers entered earlier.'],
+  };
 }
 
 /**
