@@ -12,6 +12,7 @@ import functools
 import os
 import pathlib
 import re
+import shlex
 import shutil
 import subprocess
 import sys
@@ -55,6 +56,8 @@ def pkg_config_environment():
 
 def run(commands, folder, **clock):
     environment = {**os.environ, **NPM, **pkg_config_environment(), 'HOME': str(folder), 'LC_ALL': 'C.UTF-8', **clock}
+    # A page names Debian's Python because it has PyGObject. Another toolchain's library needs that toolchain's Python.
+    commands = commands.replace('/usr/bin/python3', shlex.quote(sys.executable))
     # libfaketime would leave its files in /dev/shm if the shell were its first process.
     owner = ['timeout', '--foreground', '600'] if clock else []
     return subprocess.run([*owner, 'sh', '-eu', '-c', commands], cwd=folder, env=environment, stdin=subprocess.DEVNULL,
