@@ -13,5 +13,6 @@
     <file alias="2027.01.03">2027.01.03.zip</file>
     <file alias="2027.01.04">2027.01.04.zip</file>
     <file alias="2027.01.05">2027.01.05.zip</file>
+    <file alias="2027.01.06">2027.01.06.zip</file>
   </gresource>
 </gresources>
