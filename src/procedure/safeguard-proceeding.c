@@ -50,12 +50,6 @@ check_payload (SafeguardProceeding *self,
 
   if (payload == NULL)
     return FALSE;
-  if (payload->kind != SAFEGUARD_NODE_MAP)
-    {
-      safeguard_error_set (error, SAFEGUARD_ERROR_WRONG_TYPE, NULL, NULL,
-                           "the payload of '%.80s' is not a JSON object", act->id);
-      return FALSE;
-    }
   if (strcmp (act->id, SAFEGUARD_EVENT_INFORMATION_REQUESTED) == 0)
     return safeguard_returns_check_request (payload, error);
   if (act->role != SAFEGUARD_ACT_ESCALATES)
