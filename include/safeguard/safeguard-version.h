@@ -6,6 +6,7 @@
 #endif
 
 #include <safeguard/safeguard-version-macros.h>
+#include <safeguard/safeguard-version-numbers.h>
 
 G_BEGIN_DECLS
 
