@@ -3,7 +3,8 @@ test('gobject-result-summary',
   executable('test-result-summary', 'test-result-summary.c', dependencies: safeguard_dep),
   suite: ['unit', 'gobject'], protocol: 'tap', timeout: 120)
 test('gobject-version-macros', python,
-  args: [files('test_version_macros.py'), meson.project_source_root(), meson.project_version(), cc.cmd_array()],
+  args: [files('test_version_macros.py'), meson.project_source_root(), meson.project_build_root(), meson.project_version(),
+    cc.cmd_array()],
   suite: ['gobject', 'extended'], timeout: 120)
 
 if get_option('introspection')

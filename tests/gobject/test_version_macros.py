@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""SAFEGUARD_VERSION_MAX_ALLOWED warns about exactly the functions that are newer than it.
+"""The headers give Meson's version, and SAFEGUARD_VERSION_MAX_ALLOWED warns about exactly the newer functions.
 
-Usage: test_version_macros.py SOURCE-ROOT VERSION CC...
+Usage: test_version_macros.py SOURCE-ROOT BUILD-ROOT VERSION CC...
 """
+import itertools
 import os
 import pathlib
 import re
@@ -11,7 +12,9 @@ import subprocess
 import sys
 import unittest
 
-ROOT, LATEST, CC = pathlib.Path(sys.argv[1]), int(sys.argv[2].split('.')[1]), sys.argv[3:]
+ROOT, BUILD, CC = pathlib.Path(sys.argv[1]), sys.argv[2], sys.argv[4:]
+VERSION = tuple(map(int, sys.argv[3].split('.')))
+LATEST = VERSION[1]
 GLIB = shlex.split(subprocess.check_output(['pkg-config', '--cflags', 'gio-2.0'], text=True))
 HEADERS = ''.join(path.read_text() for path in (ROOT / 'include' / 'safeguard').glob('*.h')
                   if path.name != 'safeguard-plain.h')
@@ -21,12 +24,32 @@ ADDED_IN = {name: int(minor) for minor, names in NODES
             for name in re.findall(r'(safeguard_\w+);', names) if f'{name} (' in HEADERS}
 
 
+def compile_text(text, *options):
+    return subprocess.run([*CC, '-xc', '-std=c11', '-Wall', '-Wextra', '-fsyntax-only', f'-I{ROOT}/include',
+                           f'-I{BUILD}/include', *GLIB, *options, '-'],
+                          input=f'#include <safeguard/safeguard.h>\n{text}', capture_output=True, text=True,
+                          env={**os.environ, 'LC_ALL': 'C'})
+
+
 def compile_uses(names, maximum):
     uses = ''.join(f'(void) {name};\n' for name in names)
     options = [f'-DSAFEGUARD_VERSION_MAX_ALLOWED={maximum}'] if maximum else []
-    return subprocess.run([*CC, '-xc', '-std=c11', '-Wall', '-Wextra', '-fsyntax-only', f'-I{ROOT}/include', *GLIB,
-                           *options, '-'], input=f'#include <safeguard/safeguard.h>\nint main (void) {{\n{uses}}}\n',
-                          capture_output=True, text=True, env={**os.environ, 'LC_ALL': 'C'})
+    return compile_text(f'int main (void) {{\n{uses}}}\n', *options)
+
+
+class NumbersTest(unittest.TestCase):
+    def assert_true_in_c(self, conditions):
+        done = compile_text(''.join(f'#if !({condition})\n#error {condition}\n#endif\n' for condition in conditions),
+                            '-Wundef')
+        self.assertEqual((done.returncode, done.stderr), (0, ''))
+
+    def test_the_numbers_are_those_of_meson(self):
+        self.assert_true_in_c(f'SAFEGUARD_{part}_VERSION == {number}'
+                              for part, number in zip(('MAJOR', 'MINOR', 'MICRO'), VERSION))
+
+    def test_the_check_passes_for_this_version_and_earlier_ones(self):
+        nearby = itertools.product(*((number - 1, number, number + 1) for number in VERSION))
+        self.assert_true_in_c(f'SAFEGUARD_CHECK_VERSION {version} == {int(version <= VERSION)}' for version in nearby)
 
 
 class VersionTest(unittest.TestCase):

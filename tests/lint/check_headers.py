@@ -2,8 +2,8 @@
 """The public headers: only the umbrella may be included, it includes them all,
 and it compiles as C11 and as C++11 without a warning.
 
-Usage: check_headers.py INCLUDE-FOLDER CC CXX
-CC and CXX are commands, as in 'ccache gcc'.
+Usage: check_headers.py INCLUDE-FOLDER BUILT-FOLDER CC CXX
+BUILT-FOLDER has the headers that Meson writes. CC and CXX are commands, as in 'ccache gcc'.
 """
 import pathlib
 import re
@@ -28,34 +28,34 @@ def glib_flags():
             for flag in shlex.split(flags)]
 
 
-def compile_text(text, compiler, language, standard, folder):
+def compile_text(text, compiler, language, standard, folders):
     command = [*shlex.split(compiler), '-x', language, f'-std={standard}', *STRICT,
-               f'-I{folder.parent}', *glib_flags(), '-']
+               *(f'-I{folder.parent}' for folder in folders), *glib_flags(), '-']
     return subprocess.run(command, input=text, capture_output=True, text=True)
 
 
-def about_headers(headers, folder, compiler):
+def about_headers(headers, folders, compiler):
     for header in headers:
         for name in re.findall(r'#\s*include\s+["<]([^">]+)', header.read_text()):
             if 'private' in name:
                 yield f'{header.name} includes the private {name}'
     # All in one text: a refusal names its header, and does not end the compilation.
     alone = compile_text(''.join(f'#include <safeguard/{header.name}>\n' for header in headers),
-                         compiler, 'c', 'c11', folder)
+                         compiler, 'c', 'c11', folders)
     refused = set(re.findall(fr'([\w.-]+):\d+:\d+: error: #error "{re.escape(REFUSAL)}', alone.stderr))
     for header in headers:
         if header.name not in refused:
             yield f'{header.name} can be included without the umbrella'
 
 
-def about_umbrella(folder, headers, cc, cxx):
-    source = (folder / UMBRELLA).read_text()
+def about_umbrella(folders, headers, cc, cxx):
+    source = (folders[0] / UMBRELLA).read_text()
     for header in headers:
         if f'#include <safeguard/{header.name}>' not in source:
             yield f'{UMBRELLA} does not include {header.name}'
     program = f'#include <safeguard/{UMBRELLA}>\nint main (void) {{ return 0; }}\n'
     for compiler, language, standard in ((cc, 'c', 'c11'), (cxx, 'c++', 'c++11')):
-        result = compile_text(program, compiler, language, standard, folder)
+        result = compile_text(program, compiler, language, standard, folders)
         if result.returncode != 0:
             yield f'{UMBRELLA} as {standard}:\n{result.stderr}'
 
@@ -68,11 +68,11 @@ def about_plain(folder, cc, cxx):
             yield f'{PLAIN} as {standard}:\n{result.stderr}'
 
 
-def main(argument, cc, cxx):
-    folder = pathlib.Path(argument)
+def main(argument, built, cc, cxx):
+    folder, built = pathlib.Path(argument), pathlib.Path(built)
     headers = sorted(path for path in folder.glob('*.h') if path.name not in (UMBRELLA, PLAIN))
-    complaints = list(about_headers(headers, folder, cc))
-    complaints += about_umbrella(folder, headers, cc, cxx)
+    complaints = list(about_headers([*headers, *built.glob('*.h')], (folder, built), cc))
+    complaints += about_umbrella((folder, built), headers, cc, cxx)
     complaints += about_plain(folder, cc, cxx)
     house.finish(complaints, len(headers), 'headers')
 

@@ -9,7 +9,7 @@ import sys
 import house
 
 SPDX = 'SPDX-License-Identifier: LGPL-2.1-or-later'
-WITH_LICENCE = ('.c', '.h', '.def', '.py', '.js', '.sh', '.build', '.dict', '.toml', '.toml.in',
+WITH_LICENCE = ('.c', '.h', '.h.in', '.def', '.py', '.js', '.sh', '.build', '.dict', '.toml', '.toml.in',
                 '.pyi', '.yaml', 'run', 'meson_options.txt')
 # Parts are joined here so that this file does not find itself.
 LEFTOVER = re.compile(r'\b(' + '|'.join(('TO' + 'DO', 'FIX' + 'ME', 'X' + 'XX', 'HA' + 'CK')) + r')\b')
