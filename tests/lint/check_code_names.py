@@ -14,8 +14,8 @@ import sys
 import check_floors
 import house
 
-PAGES = ('ARCHITECTURE.md', 'CONTRIBUTING.md', 'doc/reference/changing-code.md', 'doc/reference/changing-rules.md',
-         'doc/reference/releases.md', 'doc/reference/testing.md')
+PAGES = ('ARCHITECTURE.md', 'CONTRIBUTING.md', 'doc/hacking/changing-code.md', 'doc/hacking/changing-rules.md',
+         'doc/hacking/releasing.md', 'doc/hacking/testing.md')
 # The reader makes these by following a recipe, or the build does.
 NOT_IN_THE_SOURCES = re.compile(r'[/_-](NAME|TYPE|KIND|ID|MODULE)\b|_MODULE_|door-visit|^build|\*'
                                 r'|^(Safeguard\.pyi|SafeguardSignatures\.js)$')

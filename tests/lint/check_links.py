@@ -6,7 +6,7 @@ Usage: check_links.py SOURCE-ROOT
 Links lead to files and headings of the tree, not to what is built of them. A function or a type goes by
 its C name, `safeguard_door_answer()` or `SafeguardDoor`; doc/pages.py makes links of those in the manual.
 CONTRIBUTING.md and ARCHITECTURE.md may name private ones.
-Every page under doc/ is listed in doc/README.md and in doc/meson.build.
+Every page under doc/ is listed in doc/README.md, and in doc/meson.build unless it is in doc/hacking.
 """
 import re
 import sys
@@ -57,7 +57,7 @@ def about_lists(root):
         name = path.relative_to(root / 'doc').as_posix()
         if name not in {*linked, 'README.md'}:
             yield f'doc/README.md: {name} is not listed'
-        if f"'{name}'" not in in_manual:
+        if f"'{name}'" not in in_manual and path.parent.name != 'hacking':
             yield f'doc/meson.build: {name} is not in the manual'
 
 

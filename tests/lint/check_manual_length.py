@@ -1,19 +1,27 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""The pages directly in doc must stay short enough to read. Words are counted as by wc -w.
+"""The manual must stay short enough to read. Words are counted as by wc -w.
 
 Usage: check_manual_length.py SOURCE-ROOT
+
+It counts NEWS.md and every hand-written page under doc, apart from those in doc/hacking.
 """
 import sys
 
 import house
 
-MAX_WORDS = 42_000
+MAX_WORDS = 121_000
+GENERATED = '<!-- Written by ./run reference.'
+
+
+def count_words(root):
+    pages = [root / 'NEWS.md', *(page for page in (root / 'doc').rglob('*.md') if page.parent.name != 'hacking')]
+    return sum(len(text.split()) for text in map(house.text_of, pages) if GENERATED not in text)
 
 
 def main(argument):
-    pages = (house.root_of(argument) / 'doc').glob('*.md')
-    n_words = sum(len(house.text_of(page).split()) for page in pages)
-    problem = f'The pages in doc have {n_words - MAX_WORDS} words too many. Move some detail to doc/reference.'
+    n_words = count_words(house.root_of(argument))
+    problem = (f'The manual and NEWS.md have {n_words - MAX_WORDS} words too many. '
+               'Delete what is said twice or is no longer true.')
     house.finish([problem] if n_words > MAX_WORDS else [], n_words, 'words')
 
 

@@ -22,7 +22,7 @@ import ask_reviews
 import ask_thresholds
 from library import HERE, Library
 
-HEADER = '# Written by ./run snapshot. doc/reference/testing.md explains how to read it.'
+HEADER = '# Written by ./run snapshot. doc/hacking/testing.md explains how to read it.'
 # Each file's questions, and the parts of the packs that they mainly depend on.
 FILES = {
     'thresholds-facts': (ask_thresholds.facts, 'thresholds facts order-of-questions'),
