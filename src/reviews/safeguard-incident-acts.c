@@ -10,6 +10,7 @@
 #include "safeguard-keys-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-question-private.h"
+#include "safeguard-table-used-private.h"
 #include "safeguard-whom-to-ring-private.h"
 
 void
@@ -294,29 +295,50 @@ safeguard_incident_ruling_ask_of_danger (SafeguardIncidentRuling *self, GPtrArra
       }
 }
 
+/* Asks about @fact if a "yes" would change whether @act applies. */
+static void
+ask_if_decisive (const SafeguardIncidentAct *act,
+                 const SafeguardFacts *facts,
+                 guint fact,
+                 GPtrArray *out)
+{
+  const SafeguardFactDeclaration *declared
+      = safeguard_vocabulary_get_fact (safeguard_facts_get_vocabulary (facts), fact);
+
+  if (declared->type != SAFEGUARD_FACT_FLAG || safeguard_facts_is_known (facts, fact))
+    return;
+
+  g_autoptr (SafeguardFacts) supposed = safeguard_facts_copy (facts);
+
+  if (!safeguard_facts_set_flag (supposed, fact, TRUE, NULL)
+      || safeguard_incident_act_holds (act, supposed) == safeguard_incident_act_holds (act, facts))
+    return;
+
+  g_autoptr (SafeguardQuestion) question = safeguard_question_new (
+      declared->id, declared->ask, NULL, (const char *[]){act->id, NULL}, FALSE);
+
+  if (!safeguard_question_is_among (out, question))
+    g_ptr_array_add (out, g_steal_pointer (&question));
+}
+
 void
 safeguard_incident_ruling_ask_for_acts (SafeguardIncidentRuling *self, GPtrArray *out)
 {
-  const SafeguardVocabulary *vocabulary = self->reviews->vocabulary;
-
   for (guint i = 0; i < self->reviews->acts->len; i++)
     {
       const SafeguardIncidentAct *act = self->reviews->acts->pdata[i];
 
-      if (act->asks == NULL || safeguard_incident_act_holds (act, self->facts))
+      if (act->asks == NULL)
         continue;
-      for (const char **id = act->asks; *id != NULL; id++)
-        {
-          guint fact = (guint)safeguard_vocabulary_find (vocabulary, *id);
-          g_autoptr (SafeguardFacts) supposed = safeguard_facts_copy (self->facts);
-
-          if (!safeguard_facts_is_known (supposed, fact)
-              && safeguard_facts_set_flag (supposed, fact, TRUE, NULL)
-              && safeguard_incident_act_holds (act, supposed))
-            g_ptr_array_add (out, safeguard_question_new (
-                                      *id, safeguard_vocabulary_get_fact (vocabulary, fact)->ask,
-                                      NULL, (const char *[]){act->id, NULL}, FALSE));
-        }
+      /* An exception is asked about only if `asks` has questions that can override it. */
+      if (safeguard_incident_act_holds (act, self->facts))
+        for (guint fact = safeguard_table_find_used (act->unless, 0); fact != G_MAXUINT;
+             fact = safeguard_table_find_used (act->unless, fact + 1))
+          ask_if_decisive (act, self->facts, fact, out);
+      else
+        for (const char **id = act->asks; *id != NULL; id++)
+          ask_if_decisive (act, self->facts,
+                           (guint)safeguard_vocabulary_find (self->reviews->vocabulary, *id), out);
     }
 }
 

@@ -813,6 +813,18 @@ class Deaths(unittest.TestCase):
         self.assertNotIn(fact, self.asked(self.died(**ABUSE, **{fact: False})))
         self.assertNotIn(fact, self.asked(make('incident', *HARMED)))
 
+    def test_an_expected_death_is_asked_about_if_a_yes_would_end_the_joint_response(self):
+        for facts, is_asked in (({}, True), ({'abuse_or_neglect_known_or_suspected': False}, True), (ABUSE, False),
+                                ({'death_external_cause': True}, False), ({'overdose': True}, False),
+                                ({'death_expected': False}, False)):
+            record = self.died(**facts)
+            self.assertIn(self.JOINT, to_do(record))
+            self.assertEqual('death-expected' in self.asked(record), is_asked, facts)
+            record.add('facts', death_expected=True)
+            self.assertEqual(self.JOINT not in to_do(record), is_asked or 'death_expected' in facts, facts)
+        for record in self.died(age=22), make('incident', *HARMED):
+            self.assertNotIn('death-expected', self.asked(record))
+
     def test_each_trigger_overrides_an_expected_death_even_after_closure(self):
         for fact in ('death-external-cause', 'death-sudden-unexplained', 'death-in-custody',
                      'death-possibly-unnatural', 'unattended-stillbirth'):
