@@ -95,6 +95,7 @@ foreach subject, tests : subject_tests
   subdir(subject)
 endforeach
 subdir('histories')
+subdir('endings')
 subdir('rules')
 subdir('compare')
 subdir('walk')

@@ -1,9 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Follows each document's checklist from the first report to closure, doing only what it asks.
 
-Every step that the document requires must be offered. At each point, every open task is also tried by itself. It may
-end only the other tasks that INTENDED lists for it."""
-import collections
+Every step that the document requires must be offered. tests/endings checks which tasks each entry may end."""
 import functools
 import unittest
 
@@ -51,37 +49,9 @@ DOCUMENTS = {
         'withholding-explained': 'withheld'},
 }
 
-# The tasks that each event may end, although nobody has recorded them.
-BEFORE_MEETING = 'partners-aware notification-sent-to-ofsted information-requested '
-IN_MEETING = BEFORE_MEETING + '''rapid-review-convened facts-gathered immediate-action-determined
-    improvements-considered '''
-BEFORE_FURTHER_REVIEW = 'review-undertaken partner-signed-off panel-answered '
-BEFORE_PUBLISHING = '''report-contents-checked report-endorsed local-review-signed-off report-shared-with-family
-    publication-prepared '''
-INTENDED = {
-    # Each of these shows that the earlier work was done.
-    'notification-sent': 'criteria-met teleconference-held',
-    'serious-case-review-decided': 'criteria-met',
-    'facts-gathered': 'information-requested',
-    'rapid-review-convened': BEFORE_MEETING,
-    'recommendation-made': 'attended',
-    'review-undertaken': IN_MEETING,
-    'actions-completed': 'action-plan-agreed brief-cascaded learning-shared-with-practice-improvement-group '
-                         'progress-reported',
-    # After each of these milestones, it is too late for the work that leads up to it.
-    'rapid-review-sent': IN_MEETING + 'information-received attended recommendation-made review-undertaken '
-                                      'partner-signed-off',
-    'learning-review-commissioned': BEFORE_FURTHER_REVIEW,
-    'local-review-commissioned': BEFORE_FURTHER_REVIEW + 'reviewer-appointed reviewer-checked',
-    'review-written': 'family-engaged progress-monitored',
-    'local-review-published': BEFORE_PUBLISHING + 'report-sent-to-ofsted',
-    'publication-withheld': BEFORE_PUBLISHING,
-    'serious-case-review-completed': 'ofsted-told panel-of-experts-told',
-}
 
-
-def list_tasks(result, states=('due', 'overdue')):
-    return [item for item in result.checklist if item.state in states]
+def list_tasks(result):
+    return [item for item in result.checklist if item.state in ('due', 'overdue')]
 
 
 def get_rule(item):
@@ -91,7 +61,6 @@ def get_rule(item):
 class Walk:
     def __init__(self, area, day):
         self.area, self.day = safeguard.Area.open(area, now=f'{day}T17:00'), day
-        self.endings = collections.defaultdict(set)
         self.evaluate = functools.cache(self.evaluate)
 
     def evaluate(self, entries):
@@ -111,20 +80,11 @@ class Walk:
         field = 'action' if event == 'immediate-action-done' else 'by'
         return event, ((field, item.subject),) if item.subject else ()
 
-    def note_endings(self, entries, tasks, choices):
-        for task in tasks:
-            entry = self.make_entry(task, choices)
-            after = self.evaluate((*entries, entry))
-            kept = {item.id for item in list_tasks(after, ('due', 'overdue', 'later', 'done'))}
-            rule = get_rule(task) if entry[0] == 'step-done' else entry[0]
-            self.endings[rule] |= {get_rule(other) for other in tasks if other.id not in kept and other.id != task.id}
-
     def follow(self, choices):
         """Does the first open task until there is none. Returns the tasks that were offered, and the last result."""
         entries, offered = (), set()
         while (tasks := list_tasks(self.evaluate(entries))) and len(entries) < MAX_STEPS:
             offered |= set(map(get_rule, tasks))
-            self.note_endings(entries, tasks, choices)
             entries += (self.make_entry(tasks[0], choices),)
         return offered, self.evaluate(entries)
 
@@ -141,10 +101,6 @@ class WholeChecklists(unittest.TestCase):
                     self.assertEqual((last.status, list(last.ended_undone)), ('closed', []))
                     if route != 'published':
                         self.assertNotIn('published-in-nspcc-repository', offered)
-            with self.subTest(area=area, day=day):
-                unintended = {event: ended - set(INTENDED.get(event, '').split())
-                              for event, ended in walk.endings.items()}
-                self.assertEqual({event: ended for event, ended in unintended.items() if ended}, {})
 
 
 if __name__ == '__main__':

@@ -1,0 +1,5 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+foreach kind : ['concern', 'dispute', 'incident', 'process']
+  test('endings-' + kind, python, args: [files('test_table.py'), kind], depends: libsafeguard, env: language_env,
+    suite: ['languages', 'endings', 'extended'], timeout: 600)
+endforeach
