@@ -182,12 +182,14 @@ if not python_wheel
       'dotnetdir': '${prefix}' / get_option('datadir') / 'safeguard-' + api_version / 'dotnet',
       'javadir': '${prefix}' / get_option('datadir') / 'safeguard-' + api_version / 'java',
       'nodedir': '${prefix}' / get_option('libdir') / 'nodejs' / 'libsafeguard',
+      'postgresqldir': '${prefix}' / get_option('datadir') / 'safeguard-' + api_version / 'postgresql',
       'sqlitedir': '${prefix}' / get_option('libdir') / 'safeguard-' + api_version,
     },
     uninstalled_variables: {
       'dotnetdir': meson.project_source_root() / 'bindings' / 'dotnet',
       'javadir': meson.project_source_root() / 'bindings' / 'java',
       'nodedir': meson.project_build_root() / 'bindings' / 'node',
+      'postgresqldir': meson.project_source_root() / 'bindings' / 'sql',
       'sqlitedir': meson.project_build_root() / 'bindings' / 'sql',
     },
   )

@@ -1,4 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
+install_data('functions.sql', install_dir: get_option('datadir') / 'safeguard-' + api_version / 'postgresql')
+
 sqlite_dep = dependency('sqlite3', required: get_option('sqlite'))
 has_sqlite = sqlite_dep.found() and json_dep.found()
 if has_sqlite

@@ -42,8 +42,7 @@ def doors(stack):
         yield 'SQLite', ['sqlite3', ':memory:'], load, f"SELECT safeguard('{REQUEST}');\n"
     if cluster.BIN:
         os.environ.update(stack.enter_context(cluster.cluster(os.environ['SAFEGUARD_LIBRARY'])))
-        page = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT'], 'doc/reference/postgresql.md').read_text('utf-8')
-        functions = page.partition('-- functions.sql\n')[2].partition('```')[0]
+        functions = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT'], 'bindings/sql/functions.sql').read_text('utf-8')
         psql = ['psql', '--no-psqlrc', '--quiet', '--tuples-only', '--no-align']
         subprocess.run(psql, input=functions, text=True, check=True)
         yield 'PostgreSQL', psql, '', f"SELECT safeguard('{REQUEST}');\n"

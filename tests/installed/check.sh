@@ -12,7 +12,7 @@ test -s "$root$prefix/$datadir/gir-1.0/Safeguard-1.gir"
 test -s "$root$prefix/include/safeguard-1/safeguard/safeguard.h"
 export PKG_CONFIG_PATH="$root$prefix/$libdir/pkgconfig"
 # What the pages of the other languages copy is where they look. An addon is there if it was built.
-for file in dotnetdir:Safeguard.cs javadir:Door.java nodedir:index.cjs sqlitedir:safeguard.so; do
+for file in dotnetdir:Safeguard.cs javadir:Door.java nodedir:index.cjs postgresqldir:functions.sql sqlitedir:safeguard.so; do
   folder=$(pkg-config --variable="${file%%:*}" safeguard-1)
   if [ -d "$folder" ]; then
     test -s "$folder/${file#*:}"

@@ -3,10 +3,8 @@
 import contextlib
 import json
 import os
-import pathlib
 import sqlite3
 import subprocess
-import tempfile
 import unittest
 
 import cluster
@@ -108,9 +106,7 @@ class PostgresqlTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.server = cls.enterClassContext(cluster.cluster(os.environ['SAFEGUARD_LIBRARY']))
-        with tempfile.TemporaryDirectory() as name:
-            test_pages.write_files(test_pages.read_page('reference/postgresql.md'), pathlib.Path(name))
-            cls.psql('--file', f'{name}/functions.sql')
+        cls.psql('--file', test_pages.ROOT / 'bindings' / 'sql' / 'functions.sql')
 
     @classmethod
     def psql(cls, *arguments, script=''):
@@ -150,7 +146,6 @@ class PostgresqlTest(unittest.TestCase):
     def test_the_page(self):
         os.environ.update(self.server)
         test_pages.follow(self, 'sql.md')
-        test_pages.follow(self, 'reference/postgresql.md')
 
 
 if __name__ == '__main__':

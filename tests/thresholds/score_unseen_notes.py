@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Prints the figures for unseen notes in doc/reference/trials.md. It sets no targets, so that nobody tunes to them."""
+"""Prints the figures for unseen notes in doc/error-rates.md. It sets no targets, so that nobody tunes to them."""
 import collections
 import csv
 

@@ -220,7 +220,7 @@ class CaseNotes(unittest.TestCase):
 
 
 class FullLengthNotes(unittest.TestCase):
-    """Prints the figures in doc/reference/trials.md. Do not change the reader to fit these notes."""
+    """Prints the figures in doc/error-rates.md. Do not change the reader to fit these notes."""
 
     @classmethod
     def setUpClass(cls):

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Who a child is does not change how a note is read. Prints the figures in doc/reference/trials.md."""
+"""Who a child is does not change how a note is read. Prints the figures in doc/error-rates.md."""
 import collections
 import csv
 import functools

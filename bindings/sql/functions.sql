@@ -1,9 +1,5 @@
-# The functions for PostgreSQL
-
-This script creates [the SQL functions](../sql.md#postgresql). Save it as `functions.sql`.
-
-```sql
--- functions.sql
+-- SPDX-License-Identifier: LGPL-2.1-or-later
+-- Creates the functions of doc/sql.md in PostgreSQL. Run it as a superuser.
 CREATE EXTENSION IF NOT EXISTS plpython3u;
 
 CREATE OR REPLACE FUNCTION safeguard_answer(request text) RETURNS text
@@ -69,25 +65,3 @@ LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE AS $$
   SELECT (safeguard(jsonb_build_object('safeguard-request', 1, 'verb', 'working-days', 'date',
     to_char(day, 'YYYY-MM-DD'), 'days', n)) ->> 'date')::date
 $$;
-```
-
-This query evaluates a stored concern:
-
-```sql
--- concerns.sql
-WITH concerns (record) AS (VALUES (jsonb '{"safeguard-record": 1, "kind": "concern", "id": "c-1", "area": "leeds",
-  "events": [{"id": "e1", "type": "facts", "at": "2026-12-22", "neglect": "yes"}]}'))
-SELECT record ->> 'id', safeguard(jsonb_build_object(
-  'safeguard-request', 1, 'verb', 'record-evaluate', 'policy', record ->> 'area', 'now', '2026-12-22T12:00',
-  'input', record)) #>> '{summary,headline}'
-  FROM concerns;
-```
-
-```sh
-psql --quiet --file functions.sql
-psql --tuples-only --no-align --file concerns.sql
-```
-
-```text
-c-1|Tell children's social care today. You do not need to be sure.
-```
