@@ -446,11 +446,15 @@ class Words(RecordTest):
         self.assertEqual([(event['type'], event['pence']) for event in self.events()[2:]], [('received', 1999)])
 
     def test_the_entries_in_the_readme_work(self):
-        rows = re.findall(r'\| `([a-z]+)` \| `([^`]+)` \|$', (ROOT / 'README.md').read_text(encoding='utf-8'), re.M)
-        self.assertCountEqual([kind for kind, _ in rows], KINDS)
+        """A row with no kind adds to the record of the row above."""
+        rows = re.findall(r'\| (?:`([a-z]+)` )?\| `([^`]+)` \|$', (ROOT / 'README.md').read_text('utf-8'), re.M)
+        self.assertCountEqual([kind for kind, _ in rows if kind], KINDS)
+        self.assertLessEqual({'attended', 'spent'}, {entry.split()[0] for _, entry in rows})
         for kind, entry in rows:
-            self.text('new', kind, f'{kind}.json', '--area', 'leeds')
-            self.text('add', f'{kind}.json', *shlex.split(entry))
+            if kind:
+                name = f'{kind}.json'
+                self.text('new', kind, name, '--area', 'leeds')
+            self.text('add', name, *shlex.split(entry))
 
 
 class Terminal(RecordTest):
