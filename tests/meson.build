@@ -22,6 +22,9 @@ endif
 unoptimised = ['-O0', '-U_FORTIFY_SOURCE']
 internal_dep = declare_dependency(dependencies: internal_dep, compile_args: unoptimised)
 safeguard_dep = declare_dependency(dependencies: safeguard_dep, compile_args: unoptimised)
+if get_option('b_pch') and cc.get_id() in ['gcc', 'clang']
+  subdir('pch')
+endif
 
 # Each subject's suite has the tests in its folder, and these from other folders.
 subject_tests = {

@@ -14,6 +14,7 @@ import sys
 from pathlib import Path
 
 GLIB_FOLDER = re.compile(r'-I.*/(glib-2\.0|gio-unix-2\.0)(/include)?$')
+BORROWED_FOLDER = re.compile(r' -Itests/pch/(\S+\.p) ')
 # Each is followed by a file that the compiler would write.
 OUTPUTS = ('-o', '-MQ', '-MF')
 # A newer GLib's own macros give warnings, such as for nested calls to g_string_append().
@@ -43,7 +44,9 @@ def main(build: Path, root: Path) -> int:
         precompiled = root / 'precompiled' / Path(entry['output']).parent.name
         precompiled.mkdir(parents=True, exist_ok=True)
         output = ['-o', str(precompiled / f'{name}.gch')] if name.endswith('.h') else ['-fsyntax-only']
-        done = subprocess.run([*adapt(entry['command'], [precompiled, *folders]), *WARNINGS, *output],
+        # The tests borrow one from another target.
+        borrowed = [precompiled.with_name(folder) for folder in BORROWED_FOLDER.findall(entry['command'])]
+        done = subprocess.run([*adapt(entry['command'], [precompiled, *borrowed, *folders]), *WARNINGS, *output],
                               cwd=build, capture_output=True, text=True, check=False)
         if done.returncode != 0:
             print(done.stderr, end='')

@@ -1,0 +1,5 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Meson precompiles a header only for a target that has a source file. */
+
+/* C does not allow a file with no declarations. */
+typedef int Unused;
