@@ -46,6 +46,7 @@ foreach subject, tests : subject_tests
   endforeach
 endforeach
 
+subdir('tools')
 subdir('clock')
 subdir('fuzz')
 subdir('lint')
@@ -111,3 +112,4 @@ endif
 subdir('installed')
 subdir('packages')
 subdir('run')
+subdir('tools/skipped')

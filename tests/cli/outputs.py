@@ -1,4 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
+# Needs: openssl
 """Every kind of file that the command writes, for the tests of writing."""
 import collections
 import os

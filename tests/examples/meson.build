@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # The examples as their readers have them: C against the public headers alone.
 example_c = executable('example-concern', '..' / '..' / 'examples' / 'c' / 'concern.c',
-  dependencies: safeguard_dep,
+  dependencies: optimised_safeguard_dep,
 )
-example_door = executable('example-door', '..' / '..' / 'examples' / 'c' / 'door.c', dependencies: safeguard_dep)
+example_door = executable('example-door', '..' / '..' / 'examples' / 'c' / 'door.c', dependencies: optimised_safeguard_dep)
 example_commands = '"c": ["' + example_c.full_path() + '"]'
 example_env = environment({
   'SAFEGUARD': safeguard_cli.full_path(),
@@ -12,7 +12,7 @@ example_env = environment({
   'G_DEBUG': 'gc-friendly,fatal-warnings,fatal-criticals',
 } + no_installed_packs)
 example_depends = [safeguard_cli, example_c]
-if get_option('introspection')
+if tests_pygobject_and_gjs
   example_folder = meson.project_source_root() / 'examples'
   example_commands += ', "python": ["' + python.full_path() + '", "' + (
     example_folder / 'python' / 'concern.py') + '"]'
@@ -32,9 +32,9 @@ test('examples', python,
   suite: 'examples',
   timeout: 120,
 )
-example_demo = executable('example-demo', '..' / '..' / 'examples' / 'demo' / 'demo.c', dependencies: safeguard_dep)
+example_demo = executable('example-demo', '..' / '..' / 'examples' / 'demo' / 'demo.c', dependencies: optimised_safeguard_dep)
 test('examples-demo', python,
-  args: [files('test_demo.py'), example_demo, get_option('introspection') ? [gjs.full_path()] : []],
+  args: [files('test_demo.py'), example_demo, tests_pygobject_and_gjs ? [gjs.full_path()] : []],
   depends: example_depends,
   env: example_env,
   suite: ['examples', 'extended'],

@@ -15,7 +15,7 @@ test('http-worklist', python, args: files('test_worklist.py'), depends: [http_se
   suite: 'languages', timeout: 120)
 benchmark('http', python, args: files('bench.py'), depends: http_server, env: http_env + {'MALLOC_PERTURB_': '0'},
   timeout: 600)
-if has_node and get_option('introspection')
+if has_node and tests_pygobject_and_gjs
   every_language_env = pages_env
   every_language_env.set('SAFEGUARD', safeguard_cli.full_path())
   every_language_env.set('SAFEGUARD_HTTP', http_server.full_path())
@@ -25,4 +25,6 @@ if has_node and get_option('introspection')
   every_language_env.set('PYTHONPATH', python_path, meson.current_source_dir(), meson.current_source_dir() / '..' / 'languages')
   test('lists-languages', python, args: files('../lists/test_languages.py'), env: every_language_env,
     depends: language_programs + [http_server, safeguard_cli], suite: ['languages', 'lists'], timeout: 120)
+elif get_option('introspection')
+  undeclared_tests += {'lists-languages': has_node ? missing_language : 'node'}
 endif

@@ -1,4 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
+# Needs: openssl
 """The server's access checks, limits, log and shutdown."""
 import base64
 import contextlib

@@ -1,4 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
+# Needs: curl
 """The record scripts and the examples, over HTTP. Every answer must match the server's description."""
 import csv
 import io

@@ -30,5 +30,5 @@ fi
 ninja -C build --quiet case-system
 build/case-system >said.txt
 grep -q "^Tell children's social care today" said.txt
-# Neither our tests nor our manual became a part of the program.
-! ninja -C build -t targets all | grep -q 'subprojects/libsafeguard/\(tests\|doc\)/'
+# Our tests, manual and command did not become a part of the program.
+! ninja -C build -t targets all | grep -q 'subprojects/libsafeguard/\(tests\|doc\|src/cli\)/'

@@ -1,4 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
+# Needs: openssl
 """The package of the policy packs: unpacked into a data folder, it answers in the place of the library's own."""
 import hashlib
 import os

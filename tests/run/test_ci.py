@@ -22,6 +22,7 @@ case $1 in
   packages) folder=build/packages ;;
   test-web) folder=build-web ;;
   test-debian) folder=build-debian/$2 ;;
+  test-meson) folder=build-debian/meson ;;
   test-newest) folder=build-newest/build/meson-logs ;;
   *) exit 0 ;;
 esac
@@ -32,7 +33,8 @@ echo "output of $1"
 [ $result = OK ]
 '''
 STEPS = {'.ci/run': ['test', 'test-all', 'sanitizers'],
-         '.ci/release-check': ['test-web', 'test', 'packages', 'sanitizers', 'test-debian', 'test-newest']}
+         '.ci/release-check': ['test-web', 'test', 'packages', 'sanitizers', 'test-debian', 'test-meson',
+                               'test-newest']}
 
 
 class CiTest(unittest.TestCase):
@@ -97,7 +99,8 @@ class CiTest(unittest.TestCase):
     def test_the_release_check_leaves_nothing_out(self):
         self.call('.ci/release-check')
         self.assertEqual(sorted(self.calls()[1:]),
-                         ['packages', 'sanitizers', 'test --suite sweeps', 'test-debian 13', 'test-newest', 'test-web'])
+                         ['packages', 'sanitizers', 'test --suite sweeps', 'test-debian 13', 'test-meson',
+                          'test-newest', 'test-web'])
 
     def test_steps_that_run_side_by_side_have_nothing_left_to_install(self):
         source = (ROOT / 'run').read_text()

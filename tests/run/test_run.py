@@ -27,7 +27,9 @@ if get_option('http').enabled()
   subdir('bindings/http')
 endif
 if get_option('tests')
-  test('always', find_program('true'), suite: 'tiny')
+  add_test_setup('usual', exclude_suites: 'extended', is_default: true)
+  add_test_setup('everything')
+  test('always', find_program('sh'), args: ['-c', 'test -n "$SAFEGUARD_REQUIRE_TOOLS"'], suite: 'tiny')
   if run_command('dpkg-query', '-W', '-f=', 'chromium', check: false).returncode() == 0
     test('page', find_program('true'), suite: 'extended')
   endif
@@ -101,7 +103,7 @@ class RunTest(unittest.TestCase):
         lines = (ROOT / '.ci/packages.txt').read_text().splitlines()
         write(self.clone, {'.ci/packages.txt': ''.join(line.partition(' ')[0] + '\n' for line in lines)})
         self.environment = {**os.environ, 'PATH': f'{top / "bin"}:{os.environ["PATH"]}',
-                            'INSTALLED': str(self.installed), 'SAFEGUARD_OPTIMISE': ''}
+                            'INSTALLED': str(self.installed), 'SAFEGUARD_OPTIMISE': '', 'SAFEGUARD_REQUIRE_TOOLS': ''}
 
     def call(self, command, status=0):
         done = subprocess.run(command.split(), cwd=self.clone, env=self.environment, stdin=subprocess.DEVNULL,
@@ -160,6 +162,10 @@ class RunTest(unittest.TestCase):
         self.call('./run build')
         self.assertIn('2 passed, 0 failed', self.call('./run test-all'))
         self.assertRegex(self.call('./run test'), r'slowest tests:\n +[\d.]+ s .*\n1 passed, 0 failed.*\n$')
+
+    def test_a_slow_test_can_be_named(self):
+        self.call('./run install-packages page')
+        self.assertIn('1 passed, 0 failed', self.call('./run test page'))
 
     def test_the_short_suite_installs_no_server_or_browser(self):
         self.call('./run test')

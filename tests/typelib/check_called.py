@@ -1,4 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
+# Needs: gi gjs icalendar
 """Fails on a public function that no test calls from Python, or none from GJS.
 
 Usage: check_called.py GIR CALLS-FOLDER SOURCE-ROOT [NAME...]

@@ -1,13 +1,18 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
+walk_kinds = ['concern', 'incident', 'dispute', 'meeting', 'fund', 'audit', 'partnership', 'risk', 'process']
 # One invariant compares the command, PyGObject and Node.js.
-if has_node and get_option('introspection')
+if has_node and tests_pygobject_and_gjs
   walk_env = first_env
   walk_env.set('SAFEGUARD', safeguard_cli.full_path())
-  foreach kind : ['concern', 'incident', 'dispute', 'meeting', 'fund', 'audit', 'partnership', 'risk', 'process']
+  foreach kind : walk_kinds
     test('walk-' + kind, python,
       args: [files('walk.py'), '--kind', kind, '--walks', '2', '--shrink', '1', '--seed', '1 2 3 4 5 6 7 8 9 10'.split()],
       depends: [language_programs, records_needs, safeguard_cli, python_docs], env: walk_env,
       suite: ['languages', 'walk', subjects_of.get('walk-' + kind, [])], timeout: 300)
+  endforeach
+elif get_option('introspection')
+  foreach kind : walk_kinds
+    undeclared_tests += {'walk-' + kind: has_node ? missing_language : 'node'}
   endforeach
 endif
 test('walk-long-records', python, args: files('test_long_records.py'), depends: libsafeguard, env: language_env,

@@ -1,0 +1,81 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Finds which of the tests' tools are missing, and which test scripts need them. Meson runs it at setup.
+
+Usage: find_missing.py REQUIREMENTS TESTS-FOLDER TABLE
+
+It prints a line for each missing program or Python module: its name, its part of REQUIREMENTS and the scripts that
+need it, with tabs between them. TABLE gets a line for each such script and tool, for skip-if-missing.
+
+A script needs each module that it imports without indentation, and each tool on a line such as "# Needs: curl gjs".
+It also needs whatever the helpers that it imports need.
+"""
+import collections
+import importlib.util
+import pathlib
+import re
+import shutil
+import sys
+
+IS_FOUND = {'program': shutil.which, 'module': importlib.util.find_spec}
+IMPORT = re.compile(r'^(?:from (\w+)[\w.]* import |import (\w+))', re.M)
+NEEDS = re.compile(r'^# Needs: (.+)', re.M)
+# The library cannot be built without these, and a compiler can have any name.
+BUILD_PARTS = ('running', 'http')
+
+
+def find_missing(requirements):
+    """Gives the part of each missing tool."""
+    missing, part = {}, None
+    for line in requirements.read_text(encoding='utf-8').splitlines():
+        if line.startswith('['):
+            part = line.strip('[]')
+        elif line and not line.startswith('#') and part not in BUILD_PARTS:
+            way, tool = line.split()[:2]
+            if way in IS_FOUND and not IS_FOUND[way](tool):
+                missing[tool] = part
+    return missing
+
+
+def find_needs(scripts):
+    """Gives the names of the modules and tools that each script needs, through any of its helpers."""
+    named = collections.defaultdict(list)
+    for script in scripts:
+        named[script.stem].append(script)
+    needs, helpers = {}, {}
+    for script in scripts:
+        text = script.read_text(encoding='utf-8')
+        imported = {first or second for first, second in IMPORT.findall(text)} - {script.stem}
+        needs[script] = imported.union(*(line.split() for line in NEEDS.findall(text)))
+        # A helper in the script's own folder hides any other with that name.
+        helpers[script] = [helper for name in imported for helper in named[name]
+                           if helper.parent == script.parent or script.with_name(helper.name) not in named[name]]
+
+    def gather(script, seen):
+        seen.add(script)
+        return needs[script].union(*(gather(helper, seen) for helper in helpers[script] if helper not in seen))
+
+    return {script: gather(script, set()) for script in scripts}
+
+
+def is_test(script):
+    """Whether to list it in the summary, which leaves out the helpers and the scripts that Meson does not run."""
+    if script.parent.name == 'bench' or not script.with_name('meson.build').exists():
+        return False
+    return script.name.startswith('test_') or script.name in script.with_name('meson.build').read_text(encoding='utf-8')
+
+
+def main(requirements, folder, table):
+    missing = find_missing(requirements)
+    scripts = sorted(path for pattern in ('*/*.py', '*/*/*.py', '*/*.sh') for path in folder.glob(pattern))
+    needs = find_needs(scripts) if missing else {}
+    lines = []
+    for tool, part in missing.items():
+        users = [script for script in scripts if tool in needs[script]]
+        lines += [f'{tool} {script}\n' for script in users]
+        tests = [script.relative_to(folder).as_posix() for script in users if is_test(script)]
+        print(tool, part, ' '.join(tests), sep='\t')
+    table.write_text(''.join(lines), encoding='utf-8')
+
+
+if __name__ == '__main__':
+    main(*map(pathlib.Path, sys.argv[1:]))
