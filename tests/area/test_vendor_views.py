@@ -168,6 +168,19 @@ class Forms(unittest.TestCase):
             fund = self.fund.area.load(json.dumps({**stored, 'events': events}))
             self.assertEqual(len(offered(fund.describe('paid')['properties']['commitment'])), n_choices)
 
+    def test_only_the_ids_that_a_field_offers_count_towards_the_limit(self):
+        stored = json.loads(self.fund.to_json())
+        committed = stored['events'][0]
+        spent = {**committed, 'type': 'spent'}
+        for n_committed, n_spent, commitments, entries in ((1, 1999, 1, 2000), (1, 2000, 1, 0), (2000, 1, 2000, 0),
+                                                           (2001, 1, 0, 0)):
+            with self.subTest(committed=n_committed, spent=n_spent):
+                events = [{**event, 'id': f'e{number}'}
+                          for number, event in enumerate([spent] * n_spent + [committed] * n_committed)]
+                fund = self.fund.area.load(json.dumps({**stored, 'events': events}))
+                self.assertEqual(len(offered(fund.describe('paid')['properties']['commitment'])), commitments)
+                self.assertEqual(len(offered(fund.describe('corrected')['properties']['entry'])), entries)
+
     def test_a_childs_form_does_not_ask_about_the_partnership(self):
         for kind in 'concern', 'incident':
             form = make(kind).describe('facts')['properties']
