@@ -838,6 +838,24 @@ class Deaths(unittest.TestCase):
     def test_an_inflicted_injury_overrides_an_expected_death(self):
         self.assertIn(self.JOINT, to_do(self.died(death_expected=True, non_accidental_injury=True)))
 
+    def confirmed_weeks_after_denial(self, *steps):
+        record = safeguard.Area.open('rutland', now='2026-11-30T18:00').create('incident')
+        for name, fields in (AWARE, event('facts', 2, child_died=True, **ABUSE), event('facts', 3, child_died=False),
+                             *steps, event('facts', 30, child_died=True)):
+            record.add(name, fields)
+        return record
+
+    def test_a_death_confirmed_weeks_after_it_was_denied_is_news(self):
+        record = self.confirmed_weeks_after_denial(event('notification-sent', 4))
+        self.assertEqual((summary(record).urgency, summary(record).headline),
+                         ('now', 'Start the joint agency response now.'))
+        self.assertLessEqual({self.JOINT, 'later-death'}, to_do(record))
+
+    def test_notifying_a_death_that_was_denied_counts_from_its_confirmation(self):
+        record = self.confirmed_weeks_after_denial(event('criteria-not-met', 4))
+        # Five working days after Monday 30 November.
+        self.assertEqual(due(record)['notify-panel'], '2026-12-07')
+
     def test_later_evidence_is_passed_on_immediately(self):
         record = self.died(**ABUSE)
         for name, fields in *REVIEWED, CLOSED:
