@@ -9,6 +9,7 @@
 #include "safeguard-event-time-private.h"
 #include "safeguard-hint-private.h"
 #include "safeguard-issue-remedy-private.h"
+#include "safeguard-missing-field-private.h"
 
 #define MAX_NAME_BYTES 80
 
@@ -154,8 +155,9 @@ append_name (GString *message, const char *type, const char *id)
     g_string_append_printf (message, " (%s)", id);
 }
 
-gboolean
-safeguard_error_name_event (GError **error, const char *type, const char *id)
+/* @label is that of the error's field, or NULL. */
+static gboolean
+name_event (GError **error, const char *type, const char *id, const char *label)
 {
   SafeguardIssue *issue = peek_issue (error);
 
@@ -170,11 +172,35 @@ safeguard_error_name_event (GError **error, const char *type, const char *id)
   append_name (message, type, id);
   if (field != NULL)
     g_string_append_printf (message, ", field '%s'", field);
+  if (label != NULL)
+    g_string_append_printf (message, " (%s)", label);
   g_string_append_printf (message, ": %s", safeguard_issue_peek_hinted_message (issue));
   reword_as (error, field, message->str, TRUE);
   safeguard_issue_set_brief (peek_issue (error), brief);
 
   return FALSE;
+}
+
+gboolean
+safeguard_error_name_event (GError **error, const char *type, const char *id)
+{
+  return name_event (error, type, id, NULL);
+}
+
+void
+safeguard_error_label_missing_field (GError **error, const SafeguardFields *fields, const char *id)
+{
+  SafeguardIssue *issue = peek_issue (error);
+  gboolean is_missing
+      = issue != NULL && safeguard_issue_get_code (issue) == SAFEGUARD_ERROR_MISSING_KEY;
+  const char *path = is_missing ? safeguard_issue_get_path (issue) : NULL;
+  const SafeguardField *field
+      = path != NULL && fields != NULL ? safeguard_fields_find (fields, path) : NULL;
+
+  if (field == NULL || field->title == NULL || safeguard_issue_peek_brief (issue) == NULL)
+    return;
+  reword (error, path, safeguard_issue_peek_brief (issue));
+  name_event (error, fields->type, id, field->title);
 }
 
 gboolean
