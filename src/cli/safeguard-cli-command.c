@@ -7,6 +7,7 @@
 
 #include "safeguard-nearest-private.h"
 #include "safeguard-whole-number-private.h"
+#include "safeguard-cli-record-private.h"
 
 static const GOptionEntry argument_entry
     = {G_OPTION_REMAINING, 0, 0, G_OPTION_ARG_FILENAME_ARRAY, &safeguard_cli_command.rest};
@@ -360,6 +361,59 @@ safeguard_command_misuse (SafeguardCommand *self, const char *format, ...)
   return SAFEGUARD_EXIT_MISUSED;
 }
 
+/* Whether @given is clearly the argument @name, even if it is in another's place. */
+static gboolean
+is_argument (const char *given, const char *name)
+{
+  if (g_str_equal (name, "N"))
+    return g_ascii_string_to_signed (given, 10, G_MININT64, G_MAXINT64, NULL, NULL);
+
+  return g_str_equal (name, "FILE")
+         && (g_str_has_suffix (given, ".json") || g_file_test (given, G_FILE_TEST_IS_REGULAR));
+}
+
+/* The names of the first @least arguments, without the @n that were given. */
+static GPtrArray *
+list_missing_arguments (SafeguardCommand *self, guint n, guint least)
+{
+  const char *usage = self->verb->arguments;
+  /* "[FILE]" is only optional at a terminal. One argument can have alternatives, with spaces. */
+  g_auto (GStrv) words = g_strsplit_set (usage + (*usage == '['), least > 1 ? "[] " : "[]", -1);
+  GPtrArray *names = g_ptr_array_new_with_free_func (g_free);
+
+  for (guint i = 0; words[i] != NULL && names->len < least; i++)
+    if (*g_strstrip (words[i]) != '\0')
+      g_ptr_array_add (names, g_strdup (words[i]));
+  if (n > 0 && is_argument (self->rest[n - 1], names->pdata[names->len - 1]))
+    {
+      g_ptr_array_set_size (names, (int)names->len - 1);
+      n--;
+    }
+  g_ptr_array_remove_range (names, 0, n);
+
+  return names;
+}
+
+static void
+reject_missing_arguments (SafeguardCommand *self, guint n, guint least)
+{
+  g_autoptr (GPtrArray) names = list_missing_arguments (self, n, least);
+  g_autoptr (GString) list = g_string_new (names->pdata[0]);
+  const char *fix = "Give the arguments shown below.";
+
+  for (guint i = 1; i < names->len; i++)
+    g_string_append_printf (list, "%s%s", i + 1 < names->len ? ", " : " and ",
+                            (const char *)names->pdata[i]);
+  if (g_str_equal (names->pdata[0], "KIND"))
+    fix = "KIND is " SAFEGUARD_CLI_KINDS ".";
+  else if (g_str_equal (self->verb->name, "new"))
+    fix = "Give a name for the new file, such as r1.json.";
+  else if (g_str_equal (list->str, "FILE") && self->verb->ask != NULL)
+    fix = "Give a file name, or - to read standard input.";
+  safeguard_command_misuse (self, "%s %s missing\n%s", list->str, names->len > 1 ? "are" : "is",
+                            fix);
+}
+
 gboolean
 safeguard_command_check_arguments (SafeguardCommand *self, guint least, guint most)
 {
@@ -368,19 +422,7 @@ safeguard_command_check_arguments (SafeguardCommand *self, guint least, guint mo
   if (n >= least && n <= most)
     return TRUE;
   if (n < least)
-    {
-      /* Leave out what is optional, unless that is all: "[FILE]" is only optional at a terminal. */
-      g_auto (GStrv) parts = g_strsplit_set (self->verb->arguments, "[]", -1);
-      const char *arguments = g_strchomp (parts[self->verb->arguments[0] == '[' ? 1 : 0]);
-
-      safeguard_command_misuse (self,
-                                "%s is missing\n"
-                                "%s",
-                                arguments,
-                                strcmp (arguments, "FILE") == 0 && self->verb->ask != NULL
-                                    ? "Give a file name, or - to read standard input."
-                                    : "Give the arguments shown below.");
-    }
+    reject_missing_arguments (self, n, least);
   else
     safeguard_command_misuse (
         self,

@@ -7,6 +7,7 @@
 #include "safeguard-cli-progress-private.h"
 #include "safeguard-cli-long-table-private.h"
 #include "safeguard-shown-private.h"
+#include "safeguard-cli-system-private.h"
 
 #define WIDTH 100
 /* A date stays in one line where it can. */
@@ -21,18 +22,19 @@
 /* A long page is written out once it has this many bytes. */
 #define DRAIN_BYTES 65536
 
-/* A shell that exports COLUMNS says how wide its terminal is. */
+/* COLUMNS comes first, but bash does not export it. */
 static glong
-page_width (void)
+page_width (FILE *stream)
 {
   const char *columns = g_getenv ("COLUMNS");
   guint64 width;
 
-  if (columns == NULL
-      || !g_ascii_string_to_unsigned (columns, 10, LEAST_WIDTH, MOST_WIDTH, &width, NULL))
-    return WIDTH;
+  if (columns != NULL
+      && g_ascii_string_to_unsigned (columns, 10, LEAST_WIDTH, MOST_WIDTH, &width, NULL))
+    return (glong)width;
+  width = safeguard_cli_measure_terminal (stream);
 
-  return (glong)width;
+  return width != 0 ? (glong)CLAMP (width, LEAST_WIDTH, WIDTH) : WIDTH;
 }
 
 static const char *const tones[] = {"", "\033[1m", "\033[1;31m", "\033[2m"};
@@ -40,7 +42,7 @@ static const char *const tones[] = {"", "\033[1m", "\033[1;31m", "\033[2m"};
 void
 safeguard_page_open (SafeguardPage *self, FILE *stream)
 {
-  self->width = page_width ();
+  self->width = page_width (stream);
   const char *no_colour = g_getenv ("NO_COLOR");
 
   self->text = g_string_new (NULL);
@@ -114,6 +116,19 @@ safeguard_page_line (SafeguardPage *self, SafeguardTone tone, const char *text)
   safeguard_page_break (self);
 }
 
+/* A terminal would break the line in the middle of a word. */
+static void
+print_wrapped (FILE *stream, const char *text)
+{
+  g_autofree char *indent = g_strndup (text, strspn (text, " "));
+  SafeguardPage page;
+
+  safeguard_page_open (&page, stream);
+  safeguard_page_paragraph (&page, SAFEGUARD_TONE_PLAIN, indent, text + strlen (indent));
+  fputs (page.text->str, stream);
+  g_string_free (page.text, TRUE);
+}
+
 void
 safeguard_cli_print_line (FILE *stream, const char *format, ...)
 {
@@ -123,9 +138,14 @@ safeguard_cli_print_line (FILE *stream, const char *format, ...)
   g_autofree char *text = g_strdup_vprintf (format, arguments);
   va_end (arguments);
   g_autofree char *shown = safeguard_shown_text (text);
+  gboolean is_too_wide = safeguard_cli_measure_terminal (stream) != 0
+                         && g_utf8_strlen (shown, -1) > page_width (stream);
 
   safeguard_cli_pause_progress ();
-  fprintf (stream, "%s\n", shown);
+  if (is_too_wide)
+    print_wrapped (stream, shown);
+  else
+    fprintf (stream, "%s\n", shown);
 }
 
 void

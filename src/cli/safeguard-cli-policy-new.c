@@ -297,13 +297,20 @@ tell_what_next (const SafeguardCliAnswers *answers, const char *path)
   const char *from = safeguard_cli_answers_get (answers, "from");
   g_autofree char *file
       = strpbrk (path, " '\"$&;()<>|*?#`") != NULL ? g_shell_quote (path) : g_strdup (path);
+  g_autofree char *check = g_strdup_printf ("  safeguard policy check %s", file);
+  g_autofree char *show
+      = g_strdup_printf ("  safeguard policy show --packs %s --on %s %s", file, from, area);
+  g_autofree char *assess = g_strdup_printf (
+      "  safeguard assess --packs %s --policy %s --on %s \"a child is neglected\"", file, area,
+      from);
+  SafeguardPage page;
 
-  safeguard_cli_print_line (terminal, "  safeguard policy check %s", file);
-  safeguard_cli_print_line (terminal, "  safeguard policy show --packs %s --on %s %s", file, from,
-                            area);
-  safeguard_cli_print_line (
-      terminal, "  safeguard assess --packs %s --policy %s --on %s \"a child is neglected\"", file,
-      area, from);
+  /* People copy these commands, so they are never wrapped. */
+  safeguard_page_open (&page, terminal);
+  safeguard_page_line (&page, SAFEGUARD_TONE_PLAIN, check);
+  safeguard_page_line (&page, SAFEGUARD_TONE_PLAIN, show);
+  safeguard_page_line (&page, SAFEGUARD_TONE_PLAIN, assess);
+  safeguard_page_close (&page, terminal);
   if (answers->path != NULL)
     safeguard_cli_say (SAFEGUARD_TONE_PLAIN, "",
                        "To change an answer, run this command again. Your answers are saved in %s.",

@@ -13,3 +13,7 @@ gboolean safeguard_command_shows_many (const SafeguardCommand *command);
 int safeguard_command_show_many (SafeguardCommand *command, gboolean as_csv);
 /* The same as CSV, once the command asks for a diary. */
 int safeguard_command_print_due_csv (SafeguardCommand *command);
+
+/* For the help and the usage errors of `safeguard new`. */
+#define SAFEGUARD_CLI_KINDS                                                                        \
+  "concern, incident, dispute, meeting, fund, audit, risk, partnership or process"

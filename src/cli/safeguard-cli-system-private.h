@@ -2,6 +2,7 @@
 #pragma once
 
 #include <gio/gio.h>
+#include <stdio.h>
 
 /* Functions that each operating system implements in its own file. */
 
@@ -15,3 +16,5 @@ char **safeguard_cli_begin (int *argc, char **argv);
 GInputStream *safeguard_cli_standard_input (void);
 /* Whether standard output is redirected to @path, and that file is still empty. */
 gboolean safeguard_cli_is_output (const char *path);
+/* The number of columns in the terminal that @stream goes to, or 0 if that is not known. */
+guint safeguard_cli_measure_terminal (FILE *stream);

@@ -9,6 +9,7 @@
 #include <locale.h>
 #include <signal.h>
 #include <string.h>
+#include <sys/ioctl.h>
 #include <sys/stat.h>
 #include <sys/mman.h>
 #include <unistd.h>
@@ -81,4 +82,12 @@ safeguard_cli_is_output (const char *path)
 
   return stat (path, &file) == 0 && fstat (STDOUT_FILENO, &output) == 0
          && file.st_dev == output.st_dev && file.st_ino == output.st_ino && file.st_size == 0;
+}
+
+guint
+safeguard_cli_measure_terminal (FILE *stream)
+{
+  struct winsize size;
+
+  return ioctl (fileno (stream), TIOCGWINSZ, &size) == 0 ? size.ws_col : 0;
 }

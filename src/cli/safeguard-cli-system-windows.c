@@ -125,3 +125,14 @@ safeguard_cli_is_output (const char *path)
          && file.nFileIndexLow == output.nFileIndexLow && file.nFileSizeHigh == 0
          && file.nFileSizeLow == 0;
 }
+
+guint
+safeguard_cli_measure_terminal (FILE *stream)
+{
+  CONSOLE_SCREEN_BUFFER_INFO screen;
+
+  if (!GetConsoleScreenBufferInfo ((HANDLE)_get_osfhandle (_fileno (stream)), &screen))
+    return 0;
+
+  return (guint)(screen.srWindow.Right - screen.srWindow.Left + 1);
+}

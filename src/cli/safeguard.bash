@@ -1,12 +1,15 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # shellcheck shell=bash
-# Bash completion. It asks the command for its options, and for a record's events and fields.
+# Bash completion. It asks the command for its options, the councils, and a record's events and fields.
 
 _safeguard_words() {
   local program=$1 current=$2 previous=$3 commands
   local -a typed=("${COMP_WORDS[@]:1:COMP_CWORD-1}")
   [[ ${typed[0]-} == help ]] && typed=("${typed[@]:1}")
   local command=${typed[0]-} file=${typed[1]-}
+  # Bash makes three words of --area=leeds.
+  local option=$previous
+  [[ $previous == = ]] && option=${COMP_WORDS[COMP_CWORD - 2]}
   file=${file/#\~\//$HOME/}
   commands=$("$program" help --all | sed -nE '/^FILE/q; s/^  ([a-z-]+( [a-z]+)?) .*/\1/p')
   grep -qxF -- "$command $file" <<<"$commands" && command+=" $file"
@@ -16,6 +19,8 @@ _safeguard_words() {
   elif [[ $current == -* ]]; then
     read -ra typed <<<"$command"
     "$program" help "${typed[@]}" | sed -nE 's/^  (-., )?(--[a-z-]+).*/\2/p'
+  elif [[ $option == --area || $option == --policy || $option == -p ]]; then
+    "$program" serve <<<'{"safeguard-request": 1, "verb": "places"}' | grep -oE '"id": ?"[^"]+"' | cut -d'"' -f4
   elif [[ $previous == -* || $previous == = ]]; then
     return
   elif [[ $command == new && ${#typed[@]} == 1 ]]; then
