@@ -7,6 +7,7 @@
 #include "safeguard-former-text-private.h"
 #include "safeguard-plan-private.h"
 #include "safeguard-policy-private.h"
+#include "safeguard-summary-notices-private.h"
 
 static gboolean
 takes_step_done (const SafeguardItemParts *item)
@@ -99,7 +100,8 @@ warn_of_unused (SafeguardPlan *plan, GHashTable *unused)
 
       if (id != NULL && !g_hash_table_contains (unused, id))
         continue;
-      g_ptr_array_add (plan->answer.notices, safeguard_step_done_say_unused (events->pdata[i]));
+      safeguard_summary_take_entry_notice (&plan->answer,
+                                           safeguard_step_done_say_unused (events->pdata[i]));
       return;
     }
 }

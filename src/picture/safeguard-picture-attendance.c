@@ -122,29 +122,29 @@ add_seats (SafeguardSvg *svg, GListModel *seats)
 }
 
 static char *
-say_answer (const char *name, GListModel *seats)
+say_answer (GListModel *seats)
 {
   guint n = g_list_model_get_n_items (seats), below = 0;
 
   for (guint i = 0; i < n; i++)
     below += kind_of (safeguard_list_peek (seats, i)) == 0 ? 1 : 0;
 
-  return below == 0
-             ? g_strdup_printf ("%s: no member has missed too many meetings", name)
-             : g_strdup_printf ("%s: %u of %u members can no longer reach the minimum attendance",
-                                name, below, n);
+  return below == 0 ? g_strdup ("No member has missed too many meetings")
+                    : g_strdup_printf (
+                        "%u of %u members can no longer reach the minimum attendance", below, n);
 }
 
 static char *
-say_meetings (GListModel *seats)
+say_meetings (const char *name, GListModel *seats)
 {
+  g_autofree char *group = safeguard_picture_say (name);
   SafeguardSeatAttendance *first
       = g_list_model_get_n_items (seats) > 0 ? safeguard_list_peek (seats, 0) : NULL;
 
-  return first != NULL ? g_strdup_printf ("Meetings held: %u. Still to come: %u",
+  return first != NULL ? g_strdup_printf ("%s. Meetings held: %u. Still to come: %u", group,
                                           safeguard_seat_attendance_get_held (first),
                                           safeguard_seat_attendance_get_planned (first))
-                       : NULL;
+                       : g_steal_pointer (&group);
 }
 
 char *
@@ -157,8 +157,8 @@ safeguard_picture_of_attendance (SafeguardRuling *ruling)
   };
   SafeguardAttendanceRuling *self = SAFEGUARD_ATTENDANCE_RULING (ruling);
   g_autoptr (GListModel) seats = safeguard_attendance_ruling_get_seats (self);
-  g_autofree char *answer = say_answer (safeguard_attendance_ruling_get_name (self), seats);
-  g_autofree char *says = say_meetings (seats);
+  g_autofree char *answer = say_answer (seats);
+  g_autofree char *says = say_meetings (safeguard_attendance_ruling_get_name (self), seats);
   SafeguardSvg *svg = safeguard_picture_begin (ruling, answer, says);
 
   safeguard_svg_add_per_cents (svg);

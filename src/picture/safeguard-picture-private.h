@@ -18,7 +18,20 @@ char *safeguard_picture_say (const char *text);
 /* Starts a result's picture with its answer, its notices and @says, which may be NULL. */
 SafeguardSvg *
 safeguard_picture_begin (SafeguardRuling *ruling, const char *answer, const char *says);
-/* Ends it with the policy that was used. (transfer full) */
+
+/* What the picture of a case says above its rows, besides the summary. */
+typedef struct
+{
+  SafeguardRuling *subject; /* the result that is drawn, which gives the id and the status */
+  const char *dates;        /* a line about the due dates, or NULL */
+  gboolean is_overdue;
+  gboolean has_next_step;
+} SafeguardCaseHeading;
+
+/* Starts the picture of a case, with the summary of @answer. */
+SafeguardSvg *safeguard_picture_begin_case (SafeguardRuling *answer,
+                                            const SafeguardCaseHeading *heading);
+/* Ends a picture with the policy that was used. (transfer full) */
 char *safeguard_picture_end (SafeguardSvg *svg, SafeguardRuling *ruling);
 
 /* "due by Wed 30 Oct 2019, 10 working days left", "done on ..."; (transfer full) */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Chooses the picture for a result, and draws its heading and footer. */
+/* Chooses the picture for a result, and draws its footer. */
 #include "safeguard-picture-private.h"
 
 #include "safeguard-answer-picture-private.h"
@@ -31,54 +31,6 @@ safeguard_picture_begin (SafeguardRuling *ruling, const char *answer, const char
   return svg;
 }
 
-/* "Next step: Hold the review. (the council; by Tue 26 Jan 2027)", or NULL if there is none. */
-static char *
-say_next_step (SafeguardSummary *summary)
-{
-  SafeguardSummaryStep *step = safeguard_list_peek (safeguard_summary_get_steps (summary), 0);
-
-  if (step == NULL)
-    return NULL;
-
-  const char *act = safeguard_summary_step_get_act (step);
-  g_autofree char *details = safeguard_picture_join (safeguard_summary_step_get_who (step),
-                                                     safeguard_summary_step_get_by (step), NULL);
-
-  return details != NULL ? g_strdup_printf ("Next step: %s (%s)", act, details)
-                         : g_strconcat ("Next step: ", act, NULL);
-}
-
-/* What the picture of a case says above its rows, besides the summary. Each string may be NULL. */
-typedef struct
-{
-  const char *id;
-  const char *dates; /* a line about the due dates */
-  gboolean is_overdue;
-  gboolean has_next_step;
-} Heading;
-
-static SafeguardSvg *
-begin_case (SafeguardRuling *answer, const Heading *heading)
-{
-  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (answer);
-  const char *const *notices = safeguard_summary_get_notices (summary);
-  const char *headline = safeguard_summary_get_headline (summary);
-  g_autofree char *title
-      = heading->id != NULL ? g_strconcat (heading->id, ": ", headline, NULL) : g_strdup (headline);
-  g_autofree char *step = heading->has_next_step ? say_next_step (summary) : NULL;
-  g_autofree char *says = safeguard_picture_join (heading->dates, step, NULL);
-  SafeguardSvg *svg = safeguard_svg_new (title, says);
-
-  for (guint i = 0; notices[i] != NULL; i++)
-    safeguard_svg_add_text (svg, SAFEGUARD_TEXT_STYLE_ALARM, notices[i]);
-  safeguard_svg_add_text (
-      svg, heading->is_overdue ? SAFEGUARD_TEXT_STYLE_ALARM : SAFEGUARD_TEXT_STYLE_PLAIN,
-      heading->dates);
-  safeguard_svg_add_text (svg, SAFEGUARD_TEXT_STYLE_PLAIN, step);
-
-  return svg;
-}
-
 char *
 safeguard_picture_end (SafeguardSvg *svg, SafeguardRuling *ruling)
 {
@@ -101,13 +53,10 @@ safeguard_picture_end (SafeguardSvg *svg, SafeguardRuling *ruling)
 static char *
 draw_case (SafeguardRuling *answer,
            SafeguardProceedingRuling *process,
-           Heading heading,
+           const SafeguardCaseHeading *heading,
            SafeguardTimeline *timeline)
 {
-  if (process != NULL)
-    heading.id = safeguard_proceeding_ruling_get_id (process);
-
-  SafeguardSvg *svg = begin_case (answer, &heading);
+  SafeguardSvg *svg = safeguard_picture_begin_case (answer, heading);
 
   if (SAFEGUARD_IS_DISPUTE_RULING (process))
     safeguard_picture_add_ladder (svg, SAFEGUARD_RULING (process));
@@ -152,7 +101,8 @@ draw_clocks (SafeguardRuling *answer, SafeguardRuling *part)
   g_autoptr (GListModel) clocks = safeguard_ruling_get_clocks (part);
   gboolean is_overdue;
   g_autofree char *next = safeguard_picture_say_next (part, &is_overdue);
-  Heading heading = {.dates = next, .is_overdue = is_overdue, .has_next_step = process != NULL};
+  SafeguardCaseHeading heading = {
+      .subject = part, .dates = next, .is_overdue = is_overdue, .has_next_step = process != NULL};
   g_auto (SafeguardTimeline) timeline;
 
   safeguard_timeline_init (&timeline, &part->at);
@@ -164,7 +114,7 @@ draw_clocks (SafeguardRuling *answer, SafeguardRuling *part)
       safeguard_timeline_init (&timeline, &part->at);
     }
 
-  return draw_case (answer, process, heading, &timeline);
+  return draw_case (answer, process, &heading, &timeline);
 }
 
 /* Returns NULL if no step is overdue. */
@@ -198,7 +148,8 @@ draw_checklist (SafeguardResult *result)
 {
   SafeguardRuling *ruling = SAFEGUARD_RULING (result);
   g_autofree char *overdue = say_overdue_steps (result);
-  Heading heading = {.dates = overdue, .is_overdue = TRUE, .has_next_step = TRUE};
+  SafeguardCaseHeading heading
+      = {.subject = ruling, .dates = overdue, .is_overdue = TRUE, .has_next_step = TRUE};
   g_auto (SafeguardTimeline) timeline;
 
   safeguard_timeline_init (&timeline, &ruling->at);
@@ -206,7 +157,7 @@ draw_checklist (SafeguardResult *result)
   if (!result->kind->is_about_child && timeline.spans->len == 0 && !has_clocks (ruling))
     return NULL;
 
-  return draw_case (ruling, find_process (result), heading, &timeline);
+  return draw_case (ruling, find_process (result), &heading, &timeline);
 }
 
 char *
@@ -228,7 +179,9 @@ safeguard_answer_draw_part (SafeguardRuling *answer, SafeguardRuling *part)
  * safeguard_ruling_to_svg:
  * @self: a ruling
  *
- * Draws the result as an SVG image, with the answer in words at the top.
+ * Draws the result as an SVG image, with the answer in words at the top. The title of a case has
+ * its id and its status. It is an instruction only if there is danger, or something must be done
+ * now.
  *
  * A [class@Result] is drawn as a timeline of its checklist, under the first step of its summary.
  * A result with no checklist shows its timescales instead. A dispute also shows its escalation
@@ -236,7 +189,7 @@ safeguard_answer_draw_part (SafeguardRuling *answer, SafeguardRuling *part)
  *
  * The image can be embedded in a page, report or notebook. It has no scripts or external
  * references, does not rely on colour, and can be read row by row with a screen reader. It includes
- * any identifiers in the result, such as the id of a dispute, and the words of agreed actions.
+ * any identifiers in the result, such as the id of the record, and the words of agreed actions.
  *
  * Returns: (transfer full) (nullable): the SVG, or %NULL if the result has nothing to draw
  *

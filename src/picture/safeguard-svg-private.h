@@ -47,8 +47,11 @@ typedef enum
   SAFEGUARD_N_MARKS,
 } SafeguardMark;
 
-/* @answer comes first. @says is a further description for screen readers, and may be NULL. */
+/* @answer is the title, which has one line. @says is a further description for screen readers, and
+ * may be NULL. */
 SafeguardSvg *safeguard_svg_new (const char *answer, const char *says);
+/* Whether @title fits on its line without being made smaller. */
+gboolean safeguard_svg_title_fits (const char *title);
 /* Ends the picture; (transfer full): its text. */
 char *safeguard_svg_finish (SafeguardSvg *self);
 /* An upper limit on the width of @text in any usual font, without loading one. */

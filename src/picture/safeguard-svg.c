@@ -195,6 +195,48 @@ safeguard_svg_add_text (SafeguardSvg *self, SafeguardTextStyle letters, const ch
 
 /* --- starting and finishing a picture */
 
+#define TEXT_WIDTH (SAFEGUARD_SVG_WIDTH - 2 * SAFEGUARD_SVG_MARGIN)
+/* A long title is made smaller, down to the size of a heading. */
+#define MIN_TITLE_SIZE 15
+
+/* The largest font size at which @title fits on one line. */
+static int
+find_title_size (const char *title)
+{
+  int usual = looks[SAFEGUARD_TEXT_STYLE_ANSWER].size;
+  int width = safeguard_svg_measure (SAFEGUARD_TEXT_STYLE_ANSWER, title);
+
+  return width <= TEXT_WIDTH ? usual : usual * TEXT_WIDTH / width;
+}
+
+gboolean
+safeguard_svg_title_fits (const char *title)
+{
+  return find_title_size (title) == looks[SAFEGUARD_TEXT_STYLE_ANSWER].size;
+}
+
+/* A title that is too long even at the smallest size is cut short, and given in full below. */
+static void
+add_title (SafeguardSvg *self, const char *title)
+{
+  int size = find_title_size (title), line = looks[SAFEGUARD_TEXT_STYLE_ANSWER].line;
+  gboolean is_cut = size < MIN_TITLE_SIZE;
+
+  self->y += line;
+  g_string_append_printf (self->text,
+                          "<text x=\"%d\" y=\"%d\" class=\"sg-ink\" fill=\"#1a1a1a\" "
+                          "font-size=\"%d\" font-weight=\"bold\">",
+                          SAFEGUARD_SVG_MARGIN, self->y - line / 4,
+                          is_cut ? looks[SAFEGUARD_TEXT_STYLE_ANSWER].size : size);
+  append_text (self->text, title,
+               is_cut ? find_end (title, SAFEGUARD_TEXT_STYLE_ANSWER, TEXT_WIDTH - line)
+                      : title + strlen (title));
+  g_string_append (self->text, is_cut ? "…</text>\n" : "</text>\n");
+  self->y += 4;
+  if (is_cut)
+    safeguard_svg_add_text (self, SAFEGUARD_TEXT_STYLE_PLAIN, title);
+}
+
 SafeguardSvg *
 safeguard_svg_new (const char *answer, const char *says)
 {
@@ -213,8 +255,7 @@ safeguard_svg_new (const char *answer, const char *says)
   g_string_append (self->text, STYLE "\n<rect class=\"sg-paper\" width=\"100%\" height=\"100%\" "
                                      "fill=\"#ffffff\"/>\n");
   self->y = SAFEGUARD_SVG_MARGIN - 6;
-  safeguard_svg_add_text (self, SAFEGUARD_TEXT_STYLE_ANSWER, answer);
-  self->y += 4;
+  add_title (self, answer);
 
   return self;
 }

@@ -7,6 +7,7 @@
 #include "safeguard-ids-private.h"
 #include "safeguard-join-private.h"
 #include "safeguard-organisation-private.h"
+#include "safeguard-summary-notices-private.h"
 
 /* The checklist and the table have the rest. */
 #define MAX_NAMES_SHOWN 12
@@ -304,17 +305,18 @@ warn_uncounted (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
                                     question));
     }
   if (returns->n_unnamed > 0)
-    take_notice (
+    safeguard_summary_take_entry_notice (
         out, g_strdup_printf ("%u %s not counted. Give the agency that sent each return in 'by'.",
                               returns->n_unnamed,
                               returns->n_unnamed == 1 ? "return is" : "returns are"));
   if (returns->n_stray_reminders > 0)
-    safeguard_summary_add_notice (out, "A reminder names an agency that does not match a request. "
-                                       "Use the same name in both entries.");
+    safeguard_summary_add_entry_notice (out,
+                                        "A reminder names an agency that does not match a request. "
+                                        "Use the same name in both entries.");
   if (returns->n_unread_dates > 0)
-    safeguard_summary_add_notice (out,
-                                  "The 'due' of a request for information is not a date, so it "
-                                  "is not used. Correct that entry.");
+    safeguard_summary_add_entry_notice (
+        out, "The 'due' of a request for information is not a date, so it "
+             "is not used. Correct that entry.");
 }
 
 /* Warns about the returns in @missing that are due on or after @first, and removes them. */

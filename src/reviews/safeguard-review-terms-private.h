@@ -8,6 +8,8 @@
 const char *const *safeguard_review_group (const char *name);
 gboolean safeguard_review_group_has (const char *name, const char *id);
 gboolean safeguard_review_ruling_has_state (SafeguardReviewRuling *self, const char *name);
+/* What has been decided, such as "local review decided", or NULL if nothing has. Borrowed. */
+const char *safeguard_review_ruling_name_decision (SafeguardReviewRuling *self);
 
 /* What an incident's record shows about its rapid review, apart from the review's own acts. */
 typedef enum

@@ -10,15 +10,22 @@
 typedef struct
 {
   gboolean is_about_safety;
-  char *caveat;          /* its short form, if it is about a source; otherwise NULL */
-  const char *id;        /* a static string, or NULL */
-  gboolean is_about_age; /* of a source */
-  char *after_death;     /* the notice to show instead if the child has died, or NULL */
+  gboolean is_about_entry; /* it only helps whoever keeps the record to put an entry right */
+  char *caveat;            /* its short form, if it is about a source; otherwise NULL */
+  const char *id;          /* a static string, or NULL */
+  gboolean is_about_age;   /* of a source */
+  char *after_death;       /* the notice to show instead if the child has died, or NULL */
 } SafeguardNoticeKind;
 
 /* Adds @notice and removes any others with @id, a static string. Does nothing if @notice is NULL.
  */
 void safeguard_summary_set_notice (SafeguardSummaryParts *self, const char *id, const char *notice);
+/* Advice about an entry, which a picture leaves out. Never use it for a warning about a child. */
+void safeguard_summary_add_entry_notice (SafeguardSummaryParts *self, const char *notice);
+/* The same, but takes @notice. */
+void safeguard_summary_take_entry_notice (SafeguardSummaryParts *self, char *notice);
+/* Whether the notice at @position in safeguard_summary_get_notices() was added in that way. */
+gboolean safeguard_summary_is_entry_notice (SafeguardSummary *self, guint position);
 /* The notice's id is the finding's code. */
 void safeguard_summary_add_finding_notice (SafeguardSummaryParts *self, SafeguardFinding *finding);
 /* Asks whether the child is safe until @day. @ring says who to call if not. */

@@ -30,7 +30,7 @@ add_with_kind (SafeguardSummaryParts *self, const char *notice, SafeguardNoticeK
     }
   else if (!kind.is_about_safety)
     return;
-  if (!kind.is_about_safety && kind.caveat == NULL && kind.id == NULL)
+  if (!kind.is_about_safety && !kind.is_about_entry && kind.caveat == NULL && kind.id == NULL)
     return;
   kind.caveat = g_strdup (kind.caveat);
   kind.after_death = g_strdup (kind.after_death);
@@ -110,6 +110,19 @@ void
 safeguard_summary_add_notice (SafeguardSummaryParts *self, const char *notice)
 {
   add_with_kind (self, notice, (SafeguardNoticeKind){0});
+}
+
+void
+safeguard_summary_add_entry_notice (SafeguardSummaryParts *self, const char *notice)
+{
+  add_with_kind (self, notice, (SafeguardNoticeKind){.is_about_entry = TRUE});
+}
+
+void
+safeguard_summary_take_entry_notice (SafeguardSummaryParts *self, char *notice)
+{
+  safeguard_summary_add_entry_notice (self, notice);
+  g_free (notice);
 }
 
 void

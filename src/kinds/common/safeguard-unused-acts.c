@@ -7,6 +7,7 @@
 #include "safeguard-imported-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-text-danger-private.h"
+#include "safeguard-summary-notices-private.h"
 
 static const struct
 {
@@ -173,7 +174,7 @@ safeguard_unused_acts_summarise (SafeguardResult *result,
 
       if (reasons[i].brief == NULL)
         {
-          safeguard_summary_add_notice (parts, full);
+          safeguard_summary_add_entry_notice (parts, full);
           continue;
         }
       g_string_append_printf (list, "%s'%s' on %s", total > 0 ? "; " : "", name, date);
@@ -187,15 +188,14 @@ safeguard_unused_acts_summarise (SafeguardResult *result,
       notice = total == n ? g_steal_pointer (&full)
                           : g_strdup_printf ("%u events have no effect: %s.", total, list->str);
     }
-  if (notice != NULL)
-    safeguard_summary_add_notice (parts, notice);
+  safeguard_summary_add_entry_notice (parts, notice);
 
   int redated = safeguard_procedure_find_act (ruling->procedure, "redated", NULL);
 
   /* The other kinds have steps that take a new date, and give their own notice. */
   if (result->kind == &safeguard_kind_process && redated != SAFEGUARD_NO_ACT
       && ruling->progress->counts[redated] > 0)
-    safeguard_summary_add_notice (parts, "The event 'redated' has no effect on due dates.");
+    safeguard_summary_add_entry_notice (parts, "The event 'redated' has no effect on due dates.");
   if (ruling->progress->pauses->len > 0)
     add_findings (result, result->kind != &safeguard_kind_process && redated != SAFEGUARD_NO_ACT,
                   parts);

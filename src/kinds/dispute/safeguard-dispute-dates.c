@@ -5,6 +5,7 @@
 
 #include "safeguard-acts-private.h"
 #include "safeguard-finding-private.h"
+#include "safeguard-summary-notices-private.h"
 
 static gboolean
 is_about_risk (const SafeguardActRule *act)
@@ -107,5 +108,5 @@ safeguard_dispute_warn_of_early_entry (const SafeguardDisputeLog *log, Safeguard
       "An entry is dated %s, but the disagreement was not raised until %s. Check the dates.", early,
       start);
 
-  safeguard_summary_add_notice (&plan->answer, notice);
+  safeguard_summary_add_entry_notice (&plan->answer, notice);
 }
