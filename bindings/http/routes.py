@@ -47,6 +47,9 @@ MEMBERS: dict[str, Json] = {
     'at': {'description': 'The date and time of the result. The default is now.'},
     'on': {'description': 'The date of the arrangements. The default is today.'},
     'from': {'description': 'The first date of a period.'},
+    'owner': {'description': "List only this agency's tasks, such as `police`. The list also has every warning, all "
+                             'work to protect a child and any task whose agency is not certain. The summary is still '
+                             "about everyone's work."},
     'kind': {'description': 'concern, incident, dispute, meeting, fund, audit, risk, partnership or process.'},
     'type': {'description': 'The type of event, such as `authority-aware`. The route `describe` lists them.'},
     'fields': {'description': "The event's fields. A null is ignored, so use an empty string to remove a field. "
@@ -122,11 +125,11 @@ ROUTES = [
           'application/vnd.openxmlformats-officedocument.wordprocessingml.document text/html', DOCUMENT,
           'record* document* at', REVIEW, 'file'),
     Route('/v1/due', 'listDue', 'List the due dates in many records', 'diary', DIARY,
-          'records* at from to icalendar earlier stamp', MANY),
-    Route('/v1/due/rows', 'getDueRows', 'List due dates as flat rows', 'due-rows', DIARY, 'records* at from to',
-          MANY, 'due_rows'),
-    Route('/v1/due/csv', 'getDueCsv', 'List due dates as CSV', 'text/csv', DIARY, 'records* at from to',
-          MANY, 'due_csv'),
+          'records* at from to owner icalendar earlier stamp', MANY),
+    Route('/v1/due/rows', 'getDueRows', 'List due dates as flat rows', 'due-rows', DIARY,
+          'records* at from to owner', MANY, 'due_rows'),
+    Route('/v1/due/csv', 'getDueCsv', 'List due dates as CSV', 'text/csv', DIARY,
+          'records* at from to owner', MANY, 'due_csv'),
     Route('/v1/arrangements', 'getArrangements', "Read an area's arrangements", 'arrangements',
           {'verb': 'arrangements'}, 'area* on attribute whole body act matter query',
           {'area': 'leeds', 'attribute': 'levels'}),

@@ -72,11 +72,13 @@ function readItem(item, index, all) {
  * @param {(verb: string, files: File[], options: object) => any} answerFiles
  * @param {string} now
  * @param {any} records
- * @param {any} at or an object with `at`
+ * @param {any} when a time, or an object with `at` and `owner`
  */
-function listDue(answerFiles, now, records, at) {
-  if (['Object', 'Map'].includes(typeOf(at)) && !at.toJSON)
-    ({at} = checkOptions(at, ['at']));
+function listDue(answerFiles, now, records, when) {
+  const hasOptions = ['Object', 'Map'].includes(typeOf(when)) && !when.toJSON;
+  const {at, owner = null} = hasOptions ? checkOptions(when, ['at', 'owner']) : {at: when};
+  if (owner !== null && typeof owner !== 'string')
+    refuse('wrong-type', `expected a string, but found ${typeOf(owner)}`, 'owner');
   const items = typeof records === 'object' && records !== null && Symbol.iterator in records ? [...records] : [records];
   const found = items.map(readItem);
   const files = found.flatMap(one => one.files);
@@ -85,7 +87,8 @@ function listDue(answerFiles, now, records, at) {
   const inputs = files.length === 0 ? {inputs: []}
     : {found: {'misnamed': found.flatMap(one => one.misnamed), 'other-files': found.reduce((n, one) => n + one.others, 0)}};
   return new DueList(answerFiles('diary', files,
-    {...inputs, 'model': true, 'today': now, 'at': at ?? now, 'with-tables': true, 'with-csv': true, 'without-entries': true}),
+    {...inputs, ...owner === null ? {} : {owner}, 'model': true, 'today': now, 'at': at ?? now,
+      'with-tables': true, 'with-csv': true, 'without-entries': true}),
   found.flatMap(one => one.paths ?? one.files.map(() => /** @type {string | Uint8Array | null} */ (null))));
 }
 
