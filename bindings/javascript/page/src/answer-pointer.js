@@ -34,9 +34,9 @@ export function answerPointer(tools) {
     saying = window.setTimeout(() => tools.say(said), BEFORE_SAYING);
   }
 
-  /** @param {{summary: import('./types').Summary, clocks?: any[]}} result */
-  function showResult({summary, clocks}) {
-    const {words, look} = urgency(summary, clocks);
+  /** @param {{summary: import('./types').Summary, clocks?: any[], checklist?: import('./records/types').ChecklistItem[]}} result */
+  function showResult({summary, clocks, checklist}) {
+    const {words, look} = urgency(summary, clocks, checklist);
     const caveat = summary.provisional ? ' (provisional)' : '';
     show(summary.danger ? '' : summary.short + caveat, look, summary.danger ? '' : `${words}${caveat}: ${summary.headline}`);
   }

@@ -60,11 +60,12 @@ export function furtherContacts({summary, form}) {
 /**
  * @param {ConcernResult} result
  * @param {string} areaName
+ * @param {boolean} [hasQuestions] whether the screen still has questions to answer
  */
-export function concernCard(result, areaName) {
+export function concernCard(result, areaName, hasQuestions) {
   const top = levelOf(result, areaName);
   const {summary, form} = result;
   const rows = summary.rows.filter(row => !top || row.name !== 'level');
   const call = summary.steps.length === 0 && !form.decides ? fact('Call', ...contactText(form.contacts.now)) : null;
-  return answerCard({...summary, rows}, result, {top, contacts: [call, otherContacts(furtherContacts(result))]});
+  return answerCard({...summary, rows}, result, {top, hasQuestions, contacts: [call, otherContacts(furtherContacts(result))]});
 }

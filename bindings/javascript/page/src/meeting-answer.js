@@ -83,9 +83,9 @@ export const leadingAction = ({evaluation: {summary, checklist}}) =>
 
 /** @param {RecordView} view */
 function actionCard(view) {
-  const {summary, result} = view.evaluation;
+  const {summary, result, checklist} = view.evaluation;
   const item = leadingAction(view);
-  return item ? card('action', urgency(summary, result.due),
+  return item ? card('action', urgency(summary, result.due, checklist),
     {...summary, steps: summary.steps.slice(0, 1), rows: [], rule: null, caveat: null, safety_notices: []}, [],
     itemButtons(view, item, one => openItem(view, one))) : null;
 }

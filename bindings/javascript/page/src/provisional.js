@@ -3,9 +3,10 @@
 
 /**
  * @param {{suggested?: import('./types').Suggestion[], hint_words?: string | null}} ruling
+ * @param {boolean} [hasQuestions] whether the screen still has questions to answer
  * @returns {string}
  */
-export function describeUnconfirmed({suggested, hint_words: words}) {
+export function describeUnconfirmed({suggested, hint_words: words}, hasQuestions = false) {
   if (!suggested)
     return 'This answer is based on an automatic reading of what was written. Nobody has confirmed the risk that it suggests.';
   const open = suggested.filter(({state, said}) => state === 'open' && said !== 'denied').map(({name}) => name);
@@ -13,5 +14,6 @@ export function describeUnconfirmed({suggested, hint_words: words}) {
     ...open.length > 0 ? [`An automatic reading of your note suggests this, which has not been confirmed: ${open.join('; ')}.`] : [],
     ...words ? [`Nobody has confirmed how serious the risk is. Until then, the answer allows for these words in your note: “${words}”.`] : [],
   ];
-  return sentences.join(' ') || 'Nobody has confirmed that the automatic reading found every concern in your note. Answer the other questions.';
+  return sentences.join(' ')
+    || `Nobody has confirmed that the automatic reading found every concern in your note.${hasQuestions ? ' Answer the other questions.' : ''}`;
 }

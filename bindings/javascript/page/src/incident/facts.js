@@ -9,7 +9,7 @@ import {Rejected} from '../records/area-record.js';
 export const AWARE = 'authority-aware';
 const DANGER = 'immediate-danger';
 // The library's other questions are under "More details", and are offered again with the answer if they matter.
-const FIRST = [DANGER, 'child-died', 'child-seriously-harmed', 'abuse-or-neglect-known-or-suspected', 'in-area'];
+const FIRST = [DANGER, 'child-died', 'death-expected', 'child-seriously-harmed', 'abuse-or-neglect-known-or-suspected', 'in-area'];
 
 /**
  * After an incident, the danger may be to another child.
@@ -40,7 +40,7 @@ export function firstForm(view) {
         description: 'Its due dates count from then. For a local review, enter the date of the decision to hold it.'},
     }},
     main: [...FIRST, 'at', 'started', 'stage', 'began'],
-    askedIf: {stage: ['started', 'yes'], began: ['started', 'yes']},
+    askedIf: {'death-expected': ['child-died', 'yes'], stage: ['started', 'yes'], began: ['started', 'yes']},
     button: 'Show what to do',
     async apply(record, {at, started, stage, began, ...facts}) {
       const isEarlier = Boolean(at) && !view.tools.now().startsWith(String(at).slice(0, 10));

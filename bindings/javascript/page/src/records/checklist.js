@@ -27,6 +27,9 @@ const FOLDED = [['Advice', ['advice']], ['Later steps', ['later']], ['Steps that
 export const isOpen = item => item.state === 'due' || item.state === 'overdue';
 
 /** @param {ChecklistItem} item */
+export const isUrgent = item => URGENT.includes(item.urgency);
+
+/** @param {ChecklistItem} item */
 export const canRecord = item => item.act !== null && !['done', 'not-needed'].includes(item.state);
 
 /**

@@ -249,8 +249,8 @@ function show(tools, answers, earlier) {
     tools.showDanger(danger);
   }
 
-  /** @param {Concern} concern @returns {boolean} whether there is an answer */
-  function showAnswer({result, record, errors}) {
+  /** @param {Concern} concern @param {boolean} hasQuestions @returns {boolean} whether there is an answer */
+  function showAnswer({result, record, errors}, hasQuestions) {
     const {summary, form} = result;
     // An answer that leaves out the note or the topics is shown only if it is already urgent.
     const hasAnswer = form.started && (!(errors.known || errors.topics) || summary.danger || urgency(summary, result.clocks).look === 'today');
@@ -260,7 +260,7 @@ function show(tools, answers, earlier) {
       pointer.show(NO_ANSWER, 'open', '', form.decides ? 'See the answer' : 'See who to call');
       return false;
     }
-    card.replaceChildren(summary.danger ? levelOf(result, record.areaName) ?? '' : concernCard(result, record.areaName));
+    card.replaceChildren(summary.danger ? levelOf(result, record.areaName) ?? '' : concernCard(result, record.areaName, hasQuestions));
     if (earlier !== null && earlier !== summary.headline)
       card.prepend(paragraph(`The answer has changed since you saved this file. The previous answer was: ${earlier}`, 'sg-note'));
     card.prepend(missingRulesNote(record) ?? '', statusLine(result) ?? '');
@@ -277,7 +277,7 @@ function show(tools, answers, earlier) {
     showErrors(problemsOf(concern.errors), {focus: false});
     showQuestions(values, questions, concern.errors);
     notes.replaceChildren(...earlierNotes(others));
-    const hasAnswer = showAnswer(concern);
+    const hasAnswer = showAnswer(concern, !questions.isFinished);
     onward.hidden = !hasAnswer && !concern.keptRecord;
     const wasOpen = grounds.querySelector('details[open]') !== null;
     grounds.replaceChildren(hasAnswer ? restsOn(concern.result) : '');

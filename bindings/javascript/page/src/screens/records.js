@@ -21,6 +21,8 @@ import {missingRulesNote} from '../rules/saved-with.js';
 
 const TITLE = 'What is due across your records';
 const MAX_FILES = 1000;
+// An agency's printout leaves this class out, because it can name records that are not on that agency's list.
+const FOR_EVERYONE = 'sg-for-everyone';
 
 /** @type {Listed[]} */
 let listed = [];
@@ -160,7 +162,8 @@ export function records(tools) {
       element('p', {class: 'govuk-body-l', id: 'answer'}, answer.summary.headline),
       ...answer.summary.notices.length > 0 ? [paragraph(answer.summary.notices.join(' '))] : [],
       ...[...missing.length > 0 ? [`More may be due in the files that could not be read: ${missing.join(', ')}.`] : [],
-        ...warnings, ...warnOfConverted(rows)].map(text => paragraph(text, 'sg-note')),
+        ...warnings].map(text => paragraph(text, 'sg-note')),
+      ...warnOfConverted(rows).map(text => paragraph(text, `sg-note ${FOR_EVERYONE}`)),
       ...rows.flatMap(row => missingRulesNote(row.record) ?? []),
       element('div', {class: 'sg-buttons'},
         button('Save the spreadsheet', () => saveSpreadsheet().catch(tools.fail)),
@@ -168,8 +171,8 @@ export function records(tools) {
           () => saveCalendar(listFiles(), rows.length === 1 ? rows[0].record.id : null, tools, chosenOwner()).catch(tools.fail)),
         button('Print', () => window.print()), button('Close these records', closeAll)),
       ...dueList(answer, owner => listDue(listFiles(), {'with-tables': true, owner}, tools), linkTask, choice, tools.fail),
-      element('h2', {class: 'govuk-heading-m'}, 'Records in this list'),
-      element('ul', {class: 'govuk-list govuk-body-s', id: 'other-records'}, ...rows.map(recordItem)),
+      element('h2', {class: `govuk-heading-m ${FOR_EVERYONE}`}, 'Records in this list'),
+      element('ul', {class: `govuk-list govuk-body-s ${FOR_EVERYONE}`, id: 'other-records'}, ...rows.map(recordItem)),
     ];
   }
 
