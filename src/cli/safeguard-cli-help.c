@@ -31,7 +31,7 @@ print_verb (FILE *stream, const SafeguardCliVerb *verb)
 {
   g_autofree char *line = g_strdup_printf ("%s %s", verb->name, verb->arguments);
 
-  fprintf (stream, "  %-30s  %s\n", line, verb->summary);
+  safeguard_cli_print_line (stream, "  %-30s  %s", line, verb->summary);
 }
 
 /* Prints the heading at @position and its commands. */
@@ -57,8 +57,8 @@ print_main_verbs (FILE *stream)
   fputc ('\n', stream);
   for (guint i = 0; i < G_N_ELEMENTS (main_verbs); i++)
     print_verb (stream, main_verbs[i]);
-  fputs ("\nRun safeguard help --all for the other commands, or help thresholds, governance, "
-         "reviews,\nescalation or fund for one subject.\n",
+  fputs ("\nRun safeguard help --all for the other commands, or help thresholds, governance,\n"
+         "reviews, escalation or fund for one subject.\n",
          stream);
 }
 
@@ -83,16 +83,16 @@ int
 safeguard_cli_print_usage (FILE *stream, gboolean lists_all)
 {
   fputs ("Usage: safeguard COMMAND [OPTIONS] [FILE]\n\n"
-         "Applies published child safeguarding arrangements to a case. Each answer gives its "
-         "reasons,\n"
-         "its sources and what is not known. It does not replace a professional's judgement.\n",
+         "Applies published child safeguarding arrangements to a case. Each answer gives\n"
+         "its reasons, its sources and what is not known. It does not replace a\n"
+         "professional's judgement.\n",
          stream);
   if (lists_all)
     print_all_verbs (stream);
   else
     print_main_verbs (stream);
-  fputs ("Run safeguard help COMMAND for options and examples, or safeguard --version for the "
-         "version.\n\n"
+  fputs ("Run safeguard help COMMAND for options and examples, or safeguard --version for\n"
+         "the version.\n\n"
          "Examples:\n"
          "  safeguard new incident r1.json --area leeds\n"
          "  safeguard add r1.json authority-aware at=yesterday\n"

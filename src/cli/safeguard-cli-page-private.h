@@ -10,6 +10,7 @@ typedef struct
   GString *text;
   gboolean colour;
   glong width;
+  gboolean is_terminal; /* and its width is known */
   gboolean alarmed;     /* the warning about danger has been printed */
   gboolean summarised;  /* the summary has been printed */
   guint32 continued;    /* bit n is set if line n, from 0, continues the question above it */
@@ -34,8 +35,11 @@ gboolean safeguard_page_close (SafeguardPage *self, FILE *stream);
 void safeguard_cli_print_line (FILE *stream, const char *format, ...) G_GNUC_PRINTF (2, 3);
 void safeguard_page_break (SafeguardPage *self);
 void safeguard_page_heading (SafeguardPage *self, const char *text);
-/* Prints one line without wrapping, so that programs can search for it. */
+/* Prints one line, so that programs can search for it. It is wrapped only on a terminal, which
+ * would otherwise split a word. */
 void safeguard_page_line (SafeguardPage *self, SafeguardTone tone, const char *text);
+/* Prints a line that people copy, such as a command. It is never wrapped. */
+void safeguard_page_whole_line (SafeguardPage *self, SafeguardTone tone, const char *text);
 /* Wraps @text; @first is what its first line begins with, the others are indented as far. */
 void safeguard_page_paragraph (SafeguardPage *self,
                                SafeguardTone tone,

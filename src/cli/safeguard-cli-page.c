@@ -24,7 +24,7 @@
 
 /* COLUMNS comes first, but bash does not export it. */
 static glong
-page_width (FILE *stream)
+page_width (guint terminal_width)
 {
   const char *columns = g_getenv ("COLUMNS");
   guint64 width;
@@ -32,9 +32,8 @@ page_width (FILE *stream)
   if (columns != NULL
       && g_ascii_string_to_unsigned (columns, 10, LEAST_WIDTH, MOST_WIDTH, &width, NULL))
     return (glong)width;
-  width = safeguard_cli_measure_terminal (stream);
 
-  return width != 0 ? (glong)CLAMP (width, LEAST_WIDTH, WIDTH) : WIDTH;
+  return terminal_width != 0 ? (glong)CLAMP (terminal_width, LEAST_WIDTH, WIDTH) : WIDTH;
 }
 
 static const char *const tones[] = {"", "\033[1m", "\033[1;31m", "\033[2m"};
@@ -42,16 +41,19 @@ static const char *const tones[] = {"", "\033[1m", "\033[1;31m", "\033[2m"};
 void
 safeguard_page_open (SafeguardPage *self, FILE *stream)
 {
-  self->width = page_width (stream);
   const char *no_colour = g_getenv ("NO_COLOR");
+  gboolean is_terminal = isatty (fileno (stream));
+  guint terminal_width = is_terminal ? safeguard_cli_measure_terminal (stream) : 0;
 
+  self->width = page_width (terminal_width);
+  self->is_terminal = terminal_width != 0;
   self->text = g_string_new (NULL);
   self->alarmed = FALSE;
   self->summarised = FALSE;
   self->continued = 0;
   self->n_advice_lines = 0;
   self->shows_all_steps = self->is_short = FALSE;
-  self->colour = isatty (fileno (stream)) && (no_colour == NULL || *no_colour == '\0')
+  self->colour = is_terminal && (no_colour == NULL || *no_colour == '\0')
                  && g_strcmp0 (g_getenv ("TERM"), "dumb") != 0;
 }
 
@@ -108,7 +110,7 @@ append_blanks (SafeguardPage *self, glong n)
 }
 
 void
-safeguard_page_line (SafeguardPage *self, SafeguardTone tone, const char *text)
+safeguard_page_whole_line (SafeguardPage *self, SafeguardTone tone, const char *text)
 {
   g_autofree char *shown = safeguard_shown_text (text);
 
@@ -116,36 +118,54 @@ safeguard_page_line (SafeguardPage *self, SafeguardTone tone, const char *text)
   safeguard_page_break (self);
 }
 
-/* A terminal would break the line in the middle of a word. */
-static void
-print_wrapped (FILE *stream, const char *text)
+/* Where the words of a line start: after its indent, and after its first column if it has two. */
+static gsize
+find_indent (const char *text, glong width)
 {
-  g_autofree char *indent = g_strndup (text, strspn (text, " "));
-  SafeguardPage page;
+  gsize indent = strspn (text, " ");
 
-  safeguard_page_open (&page, stream);
-  safeguard_page_paragraph (&page, SAFEGUARD_TONE_PLAIN, indent, text + strlen (indent));
-  fputs (page.text->str, stream);
-  g_string_free (page.text, TRUE);
+  for (gsize i = indent; text[i] != '\0' && (glong)i < width / 2; i++)
+    if (text[i] == ' ' && text[i + 1] == ' ')
+      {
+        gsize second = i + strspn (text + i, " ");
+
+        return (glong)second <= width / 2 ? second : indent;
+      }
+
+  return indent;
+}
+
+void
+safeguard_page_line (SafeguardPage *self, SafeguardTone tone, const char *text)
+{
+  g_autofree char *shown = self->is_terminal ? safeguard_shown_text (text) : NULL;
+
+  if (shown == NULL || g_utf8_strlen (shown, -1) <= self->width)
+    {
+      safeguard_page_whole_line (self, tone, text);
+      return;
+    }
+
+  g_autofree char *first = g_strndup (shown, find_indent (shown, self->width));
+
+  safeguard_page_paragraph (self, tone, first, shown + strlen (first));
 }
 
 void
 safeguard_cli_print_line (FILE *stream, const char *format, ...)
 {
   va_list arguments;
+  SafeguardPage page;
 
   va_start (arguments, format);
   g_autofree char *text = g_strdup_vprintf (format, arguments);
   va_end (arguments);
-  g_autofree char *shown = safeguard_shown_text (text);
-  gboolean is_too_wide = safeguard_cli_measure_terminal (stream) != 0
-                         && g_utf8_strlen (shown, -1) > page_width (stream);
 
+  safeguard_page_open (&page, stream);
+  safeguard_page_line (&page, SAFEGUARD_TONE_PLAIN, text);
   safeguard_cli_pause_progress ();
-  if (is_too_wide)
-    print_wrapped (stream, shown);
-  else
-    fprintf (stream, "%s\n", shown);
+  fputs (page.text->str, stream);
+  g_string_free (page.text, TRUE);
 }
 
 void

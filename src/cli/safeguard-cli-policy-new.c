@@ -305,11 +305,10 @@ tell_what_next (const SafeguardCliAnswers *answers, const char *path)
       from);
   SafeguardPage page;
 
-  /* People copy these commands, so they are never wrapped. */
   safeguard_page_open (&page, terminal);
-  safeguard_page_line (&page, SAFEGUARD_TONE_PLAIN, check);
-  safeguard_page_line (&page, SAFEGUARD_TONE_PLAIN, show);
-  safeguard_page_line (&page, SAFEGUARD_TONE_PLAIN, assess);
+  safeguard_page_whole_line (&page, SAFEGUARD_TONE_PLAIN, check);
+  safeguard_page_whole_line (&page, SAFEGUARD_TONE_PLAIN, show);
+  safeguard_page_whole_line (&page, SAFEGUARD_TONE_PLAIN, assess);
   safeguard_page_close (&page, terminal);
   if (answers->path != NULL)
     safeguard_cli_say (SAFEGUARD_TONE_PLAIN, "",

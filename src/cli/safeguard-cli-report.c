@@ -129,8 +129,8 @@ print_approvals (SafeguardPage *page, SafeguardResponse *response)
         "These labels are counted under \"Other\" or left out. If a label is safe to publish, copy "
         "its line into safeguard-year.txt in the same folder as the records:");
   for (guint row = 0; row < safeguard_table_get_n_rows (withheld); row++)
-    safeguard_page_line (page, SAFEGUARD_TONE_PLAIN,
-                         safeguard_cli_get_cell (withheld, row, "approve_with"));
+    safeguard_page_whole_line (page, SAFEGUARD_TONE_PLAIN,
+                               safeguard_cli_get_cell (withheld, row, "approve_with"));
 }
 
 /* In quotation marks, and on one line. */

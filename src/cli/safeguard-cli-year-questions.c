@@ -227,7 +227,7 @@ safeguard_cli_year_print_questions (SafeguardPage *page, SafeguardResponse *resp
               = g_strconcat ("    ", safeguard_cli_get_cell (questions, row, "line"), (char *)NULL);
 
           safeguard_page_line (page, SAFEGUARD_TONE_PLAIN, choice);
-          safeguard_page_line (page, SAFEGUARD_TONE_FAINT, line);
+          safeguard_page_whole_line (page, SAFEGUARD_TONE_FAINT, line);
         }
     }
 

@@ -546,13 +546,23 @@ class Terminal(RecordTest):
 
 
 class Help(RecordTest):
+    def test_the_error_for_a_missing_field_has_its_label(self):
+        self.new('meeting')
+        given = {'action': 'A1', 'what': 'Brief staff', 'owner': 'police', 'due': '2027-06-01'}
+        for missing, label in (('action', 'Reference'), ('due', 'Due date')):
+            fields = [f'{name}={value}' for name, value in given.items() if name != missing]
+            error = self.assert_refused(('add', 'r.json', 'action-agreed', *fields), 'missing-key')
+            self.assertIn(f"field '{missing}' ({label})", error['message'])
+
     def test_completion(self):
         self.new('risk')
         script = ('. "$0"; COMP_WORDS=("$@"); COMP_CWORD=$(($# - 1)); _safeguard "$1" "${@: -1}" "${@: -2:1}"; '
                   'echo "${COMPREPLY[@]}"')
         for line, expected in (('cor', ['correct']), ('fund st', ['statement']), ('fund check --ar', ['--area']),
                                ('new ', KINDS), ('add r.json esc', ['escalated']), ('show r', []),
-                               ('add r.json scored lik', ['likelihood='])):
+                               ('add r.json scored lik', ['likelihood=']),
+                               ('new risk r.json --area rut', ['rutland']), ('who -p sal', ['salford']),
+                               ('new risk r.json --area = lee', ['leeds']), ('show --at lee', [])):
             words = subprocess.check_output(['bash', '-c', script, ROOT / 'src/cli/safeguard.bash', PROGRAM,
                                              *line.split(' ')], cwd=self.folder, text=True)
             self.assertCountEqual(words.split(), expected, line)

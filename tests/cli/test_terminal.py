@@ -1,0 +1,58 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""An answer fits the terminal, and output to a pipe does not depend on the terminal."""
+import contextlib
+import fcntl
+import os
+import struct
+import subprocess
+import termios
+import unittest
+
+from command import PROGRAM, CommandTest
+
+SHOW = ('show', 'c1.json', '--at', '2026-12-01T11:00')
+
+
+class Terminal(CommandTest):
+    def setUp(self):
+        super().setUp()
+        self.text('new', 'concern', 'c1.json', '--area', 'leeds')
+        self.text('add', 'c1.json', 'facts', 'at=2026-12-01', 'record-keeper=teacher', 'abuse=yes')
+
+    def at_terminal(self, width, arguments=SHOW, is_piped=False, **variables):
+        reader, terminal = os.openpty()
+        self.addCleanup(os.close, reader)
+        fcntl.ioctl(terminal, termios.TIOCSWINSZ, struct.pack('HHHH', 24, width, 0, 0))
+        environment = {name: value for name, value in os.environ.items() if name != 'COLUMNS'}
+        shown = b''
+        with subprocess.Popen([PROGRAM, *arguments], cwd=self.folder, stdin=terminal, stderr=terminal,
+                              stdout=subprocess.PIPE if is_piped else terminal,
+                              env={**environment, 'LC_ALL': 'C.UTF-8', 'TERM': 'dumb', **variables}) as process:
+            os.close(terminal)
+            # Reading fails once the command has ended.
+            with contextlib.suppress(OSError):
+                while part := os.read(reader, 4096):
+                    shown += part
+            return (process.stdout.read() if is_piped else shown).decode().replace('\r\n', '\n')
+
+    def test_the_width_is_the_terminals_from_40_to_100(self):
+        self.assertNotEqual(self.text(*SHOW, columns=80), self.text(*SHOW))
+        for width, used in ((80, 80), (200, 100), (0, 100)):
+            self.assertEqual(self.at_terminal(width), self.text(*SHOW, columns=used), width)
+        self.assertEqual(self.at_terminal(20), self.at_terminal(40))
+
+    def test_columns_comes_first(self):
+        self.assertEqual(self.at_terminal(60, COLUMNS='120'), self.text(*SHOW, columns=120))
+        self.assertEqual(self.at_terminal(80, COLUMNS='wide'), self.text(*SHOW, columns=80))
+
+    def test_a_pipe_has_100_columns(self):
+        self.assertEqual(self.at_terminal(60, is_piped=True), self.text(*SHOW, columns=100))
+
+    def test_errors_and_confirmations_fit_too(self):
+        for arguments in (('new',), ('add', 'c1.json', 'judgement'), ('show', '.'),
+                          ('new', 'risk', 'r.json', '--area', 'bath-and-north-east-somerset')):
+            self.assertIn(max(map(len, self.at_terminal(60, arguments).splitlines())), range(40, 61), arguments)
+
+
+if __name__ == '__main__':
+    unittest.main()
