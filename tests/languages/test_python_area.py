@@ -356,5 +356,49 @@ class ArrangementsTest(unittest.TestCase):
                 self.assertEqual(caught.exception.code, code)
 
 
+class MixedEvents(unittest.TestCase):
+    ROWS = [{'type': 'raised', 'at': '2026-12-01', 'by': 'school', 'parties': ['school', 'police']},
+            {'type': 'action-agreed', 'at': '2026-12-02', 'action': 'A1', 'what': 'Brief staff', 'owner': 'police',
+             'due': '2027-01-05'}]
+
+    def add_rows(self, rows):
+        record = AREA.create('dispute', 'd-1')
+        for row in map(dict, rows):
+            record.add(row.pop('type'), row)
+        return record
+
+    def test_add_leaves_out_an_empty_field_of_another_event(self):
+        columns = {name for row in self.ROWS for name in row}
+        for empty in (None, float('nan')):
+            table = [{**row, **dict.fromkeys(columns - set(row), empty)} for row in self.ROWS]
+            self.assertEqual(self.add_rows(table).to_json(), self.add_rows(self.ROWS).to_json())
+
+    def test_an_empty_cell_is_not_the_current_time(self):
+        with self.assertRaises(safeguard.Error) as caught:
+            self.add_rows([{**self.ROWS[0], 'at': float('nan')}])
+        self.assertEqual(caught.exception.path, 'at')
+
+    def test_none_still_removes_a_field_in_a_correction(self):
+        record = self.add_rows([self.ROWS[0], {**self.ROWS[1], 'reason': 'Lessons'}])
+        record.correct('e2', 'Wrong entry', {'reason': None})
+        self.assertNotIn('reason', dict(record.current_events[1]))
+
+
+class Closing(unittest.TestCase):
+    def test_each_check_that_prevents_closing_is_a_task(self):
+        """The notice names no event, so the tasks must say what to record."""
+        for text in ('He is being attacked right now and is in immediate danger', None):
+            record = AREA.create('incident')
+            record.add('authority-aware', at='2026-12-01')
+            record.add('facts', at='2026-12-01', child_died=True, abuse_or_neglect_known_or_suspected=False,
+                       in_area=True, looked_after=True)
+            record.add('criteria-not-met', at='2026-12-02', reason=text)
+            result = record.evaluate()
+            tasks = [item for item in result.checklist if item.state in ('due', 'overdue')]
+            notice = next(notice for notice in result.summary.notices if 'close' in notice)
+            self.assertEqual([task.id for task in tasks if task.act.replace('-', ' ') in notice], [])
+            self.assertEqual('e3' in [task.started_by for task in tasks], text is not None)
+
+
 if __name__ == '__main__':
     unittest.main()

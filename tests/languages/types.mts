@@ -51,6 +51,9 @@ export async function listDue(): Promise<string[]> {
   incident.correct(aware, 'Wrong date entered', {at: '2026-12-21'});
   const result = area.load(JSON.stringify(incident)).evaluate();
   area.importRecord('incident', incident.events);
+  area.listDue([incident], {owner: 'police'});
+  // @ts-expect-error: a list has one owner
+  area.listDue([incident], {owner: ['police']});
   // @ts-expect-error: there is no such kind
   area.create('worry');
   // @ts-expect-error: there is no such state

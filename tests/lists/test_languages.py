@@ -61,6 +61,37 @@ class EveryLanguage(FolderTest):
                          [(row[1], row[10]) for row in rows])
         self.assertTrue(answer['incomplete'])
 
+    def test_an_agencys_list(self):
+        """The rapid review and an action for all partners do not name the police, but are theirs too."""
+        records = [late_incident(), meeting('M1', action('A1', owner='All partners'), action('A2', owner='health'))]
+        texts = [record.to_json() for record in records]
+        top = self.write({f'records/{n}.json': text for n, text in enumerate(texts)})
+        write_files(read_page('tracker.md'), top)
+        for name, old, new in (('due.py', "'records'", "'records', owner='police'"),
+                               ('due_gi.py', "'records'", "'records', owner='police'"),
+                               ('due.mjs', "'records'", "'records', {owner: 'police'}")):
+            text = (top / name).read_text().replace(old, f'{new[:-1]}, at: "{NOW}"}}' if name == 'due.mjs'
+                                                    else f'{new}, at="{NOW}"')
+            (top / name).write_text(text)
+
+        done = run('show', top / 'records', '--at', NOW, '--owner', 'police', '--csv')
+        rows = list(csv.reader(io.StringIO(done.stdout)))[1:]
+        ids = [row[10] for row in rows]
+        self.assertLessEqual({'rapid-review-sent', 'action-completed/A1'}, set(ids))
+        self.assertNotIn('action-completed/A2', ids)
+        for language, command in PROGRAMS.items():
+            with self.subTest(language):
+                done = run_page(command, top)
+                self.assertCountEqual(done.stdout.splitlines()[1:], [f'{row[1]}: {row[3]}' for row in rows],
+                                      done.stderr)
+
+        with Server() as server:
+            body = {'now': NOW, 'records': texts, 'owner': 'police'}
+            self.assertEqual([row['checklist_id'] or '' for row in server.ask('/v1/due/rows', body).json['rows']], ids)
+            self.assertTrue(server.ask('/v1/due', body).json['other_owners']['matched'])
+            sheet = csv.DictReader(io.StringIO(server.ask('/v1/due/csv', body).data.decode('utf-8-sig')))
+            self.assertEqual([row['checklist_id'] for row in sheet], ids)
+
 
 if __name__ == '__main__':
     unittest.main()

@@ -77,7 +77,7 @@ class WrittenTest(unittest.TestCase):
     def test_an_incident(self):
         picture = self.draw('incident', '-p', 'stockport', '--at', '2019-10-11', FILES / 'incident.json')
         self.assertEqual(picture.findtext(f'{SVG}title'), 'Make sure the joint agency response starts now.')
-        self.assertEqual(picture.findtext(f'{SVG}desc'),
+        self.assertEqual(picture.findtext(f'{SVG}desc'), 'The facts meet the criteria for notification; '
                          'Rapid review: due by Wed 30 Oct 2019, 13 working days left')
         self.assertEqual(rows(picture), [
             'Notification of a serious incident: done on Fri 11 Oct 2019, on time; due by Mon 14 Oct 2019; '
@@ -128,7 +128,7 @@ class WrittenTest(unittest.TestCase):
                       ('review', '-p', 'stockport', '--at', '2019-11-20', FILES / 'review.json')):
             summary = json.loads(self.ask(*asked, '--json'))['summary']
             picture = self.draw(*asked)
-            self.assertTrue(picture.findtext(f'{SVG}title').endswith(summary['headline']))
+            self.assertIn(summary['headline'], picture.findtext(f'{SVG}title') + picture.findtext(f'{SVG}desc'))
             self.assertIn(f'Next step: {summary["steps"][0]["do"]}', picture.findtext(f'{SVG}desc'))
 
     def local_review(self):

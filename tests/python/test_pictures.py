@@ -84,7 +84,7 @@ class NoChecklistTest(unittest.TestCase):
     def check(self, svg, answer):
         """Returns the states of the timescales that were checked."""
         picture, summary = ElementTree.fromstring(svg), answer['summary']
-        self.assertTrue(picture.findtext(TITLE).endswith(summary['headline']))
+        self.assertIn(summary['headline'], picture.findtext(TITLE) + picture.findtext(f'{SVG}desc', ''))
         step = picture.findtext(f'{SVG}desc', '').partition('Next step: ')[2]
         if step:
             self.assertTrue(step.startswith(summary['steps'][0]['do']), step)
