@@ -549,7 +549,7 @@ class Help(RecordTest):
     def test_the_error_for_a_missing_field_has_its_label(self):
         self.new('meeting')
         given = {'action': 'A1', 'what': 'Brief staff', 'owner': 'police', 'due': '2027-06-01'}
-        for missing, label in (('action', 'Reference'), ('due', 'Due date')):
+        for missing, label in (('action', 'Reference'), ('what', 'What needs to be done?')):
             fields = [f'{name}={value}' for name, value in given.items() if name != missing]
             error = self.assert_refused(('add', 'r.json', 'action-agreed', *fields), 'missing-key')
             self.assertIn(f"field '{missing}' ({label})", error['message'])

@@ -52,8 +52,16 @@ def check_step(says: str, done: Optional[date], due: Optional[date], is_suggeste
 
 
 def check_heading(picture: ElementTree.Element, summary: Json) -> Faults:
-    if not picture.findtext(f'{SVG}title', '').endswith(summary['headline']):
+    title = picture.findtext(f'{SVG}title', '')
+    words = ' '.join(' '.join(line.text or '' for line in picture.findall(f'{SVG}text')).split())
+    is_instruction = title.endswith((summary['headline'], summary['short']))
+    if is_instruction != (summary['danger'] or summary['urgency'] == 'now'):
+        yield 'title', title
+    if summary['headline'] not in title + picture.findtext(f'{SVG}desc', ''):
         yield 'headline', summary['headline']
+    for notice in summary['safety_notices']:
+        if notice.replace(' ', '') not in words.replace(' ', ''):
+            yield 'warning', notice
     step = picture.findtext(f'{SVG}desc', '').partition('Next step: ')[2]
     if not step.startswith(summary['steps'][0]['do']) if summary['steps'] else step:
         yield 'next step', step
