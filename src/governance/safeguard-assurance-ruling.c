@@ -12,6 +12,7 @@
 #include "safeguard-ratings-private.h"
 #include "safeguard-organisation-private.h"
 #include "safeguard-roster-private.h"
+#include "safeguard-unreadable-events-private.h"
 
 /**
  * SafeguardAssuranceRuling:
@@ -801,6 +802,7 @@ safeguard_governance_assess_assurance (SafeguardGovernance *self,
     return NULL;
   ruling = g_object_new (SAFEGUARD_TYPE_ASSURANCE_RULING, NULL);
   safeguard_ruling_set_up (SAFEGUARD_RULING (ruling), self->layers, moment);
+  safeguard_ruling_check_unreadable (ruling, assurance);
   ruling->governance = g_object_ref (self);
   ruling->id = g_strdup (assurance->id);
   ruling->from = assurance->from;

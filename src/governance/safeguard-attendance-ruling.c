@@ -10,6 +10,7 @@
 #include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-actors-partners-private.h"
+#include "safeguard-unreadable-events-private.h"
 
 /**
  * SafeguardAttendanceRuling:
@@ -470,6 +471,7 @@ safeguard_governance_assess_attendance (SafeguardGovernance *self,
   tally.days = g_hash_table_new (NULL, NULL);
   ruling = g_object_new (SAFEGUARD_TYPE_ATTENDANCE_RULING, NULL);
   safeguard_ruling_set_up (SAFEGUARD_RULING (ruling), self->layers, moment);
+  safeguard_ruling_check_unreadable (ruling, attendance);
   ruling->governance = g_object_ref (self);
   ruling->body = g_strdup (attendance->body);
   SAFEGUARD_RULING (ruling)->places = list_places (self, attendance->body);

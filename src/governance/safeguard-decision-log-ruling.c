@@ -7,6 +7,7 @@
 #include "safeguard-json-private.h"
 #include "safeguard-offices-private.h"
 #include "safeguard-phrase-private.h"
+#include "safeguard-unreadable-events-private.h"
 
 /**
  * SafeguardDecisionLogRuling:
@@ -359,6 +360,7 @@ safeguard_governance_assess_decisions (SafeguardGovernance *self,
     return NULL;
   ruling = g_object_new (SAFEGUARD_TYPE_DECISION_LOG_RULING, NULL);
   safeguard_ruling_set_up (SAFEGUARD_RULING (ruling), self->layers, moment);
+  safeguard_ruling_check_unreadable (ruling, decisions);
   ruling->governance = g_object_ref (self);
   ruling->id = g_strdup (decisions->id);
   for (guint i = 0; i < events->len; i++)

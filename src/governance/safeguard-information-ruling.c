@@ -6,6 +6,7 @@
 #include "safeguard-json-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-nearest-private.h"
+#include "safeguard-unreadable-events-private.h"
 
 /**
  * SafeguardInformationRuling:
@@ -390,6 +391,7 @@ safeguard_governance_assess_information (SafeguardGovernance *self,
     return NULL;
   ruling = g_object_new (SAFEGUARD_TYPE_INFORMATION_RULING, NULL);
   safeguard_ruling_set_up (SAFEGUARD_RULING (ruling), self->layers, moment);
+  safeguard_ruling_check_unreadable (ruling, log);
   ruling->governance = g_object_ref (self);
   ruling->id = g_strdup (log->id);
   ruling->controller

@@ -8,6 +8,7 @@
 #include "safeguard-nearest-private.h"
 #include "safeguard-question-private.h"
 #include "safeguard-sitting-private.h"
+#include "safeguard-unreadable-events-private.h"
 
 #include <string.h>
 
@@ -342,6 +343,7 @@ make (SafeguardMeeting *meeting, SafeguardMoment at)
   safeguard_ruling_set_up (SAFEGUARD_RULING (self), meeting->governance->layers,
                            at.has_time ? at : SAFEGUARD_MOMENT_NONE);
   self->meeting = safeguard_meeting_copy (meeting);
+  safeguard_ruling_check_unreadable (self, meeting);
   SAFEGUARD_RULING (self)->places = list_places (meeting->governance, meeting->body);
   self->at = at;
 

@@ -6,6 +6,7 @@
 #include "safeguard-phrase-private.h"
 #include "safeguard-ruling-findings-private.h"
 #include "safeguard-responsibilities-private.h"
+#include "safeguard-unreadable-events-private.h"
 
 #include <string.h>
 
@@ -397,6 +398,7 @@ safeguard_governance_assess_partnership (SafeguardGovernance *self,
     return NULL;
   ruling = g_object_new (SAFEGUARD_TYPE_PARTNERSHIP_RULING, NULL);
   safeguard_ruling_set_up (SAFEGUARD_RULING (ruling), self->layers, moment);
+  safeguard_ruling_check_unreadable (ruling, partnership);
   ruling->partnership = safeguard_partnership_copy (partnership);
   ruling->day = moment.day != 0 ? moment.day : safeguard_layers_get_on (self->layers);
 

@@ -10,6 +10,7 @@
 #include "safeguard-stance-private.h"
 #include "safeguard-whole-number-private.h"
 #include "safeguard-risk-ranges-private.h"
+#include "safeguard-unreadable-events-private.h"
 
 /**
  * SafeguardRiskRuling:
@@ -548,6 +549,7 @@ safeguard_governance_assess_risk (SafeguardGovernance *self,
   if (!safeguard_assurance_rules_check_policy (self->assurance, risk->governance->assurance, error))
     return NULL;
   ruling = ruling_new (self, moment);
+  safeguard_ruling_check_unreadable (ruling, risk);
   ruling->id = g_strdup (risk->id);
   ruling->handling = judge (self->assurance, ruling->facts, &ruling->row);
   for (guint i = 0; i < events->len; i++)

@@ -6,6 +6,7 @@
 #include "safeguard-list-private.h"
 #include "safeguard-nick-private.h"
 #include "safeguard-ruling-findings-private.h"
+#include "safeguard-unreadable-events-private.h"
 
 #include <string.h>
 
@@ -316,6 +317,7 @@ safeguard_vote_ruling_new (SafeguardVote *vote)
   safeguard_ruling_set_up (SAFEGUARD_RULING (self), vote->governance->layers,
                            SAFEGUARD_MOMENT_NONE);
   self->vote = safeguard_vote_copy (vote);
+  safeguard_ruling_check_unreadable (self, vote);
   SAFEGUARD_RULING (self)->places = g_new0 (char *, 2);
   SAFEGUARD_RULING (self)->places[0] = g_strconcat ("governance/votes/", vote->rule->id, NULL);
   self->facts = safeguard_facts_new (decision->vocabulary);

@@ -22,3 +22,9 @@ typedef struct
 void safeguard_scraps_begin (SafeguardScraps *self, const char *text, gsize length);
 /* FALSE at the end. */
 gboolean safeguard_scraps_next (SafeguardScraps *self);
+
+/* Replaces the JSON escapes in @text. One that is damaged or cut off becomes a space. */
+void safeguard_unparsed_unescape (char *text);
+/* The text values in damaged JSON, one to a line and without their keys. @text is UTF-8.
+ * (transfer full) */
+char *safeguard_unparsed_dup_values (const char *text);

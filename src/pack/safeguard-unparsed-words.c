@@ -98,3 +98,119 @@ safeguard_scraps_next (SafeguardScraps *self)
 
   return self->place < self->end;
 }
+
+void
+safeguard_unparsed_unescape (char *text)
+{
+  for (const char *at = text; (*text = *at) != '\0';)
+    {
+      if (*at++ != '\\')
+        {
+          text++;
+          continue;
+        }
+
+      char kind = *at != '\0' ? *at++ : ' ';
+      gunichar letter = kind == 'n' ? '\n' : strchr ("\"\\/", kind) != NULL ? (gunichar)kind : 0;
+      guint n = 0;
+
+      at -= (guchar)kind >= 0x80; /* the first byte of a character, which stays whole */
+      for (; kind == 'u' && n < 4 && g_ascii_isxdigit (*at); n++)
+        letter = letter * 16 + (gunichar)g_ascii_xdigit_value (*at++);
+      text += g_unichar_to_utf8 (
+          letter != 0 && g_unichar_validate (letter) && (kind != 'u' || n == 4) ? letter : ' ',
+          text);
+    }
+}
+
+static const char *
+skip_spaces (const char *at)
+{
+  while (g_ascii_isspace (*at))
+    at++;
+
+  return at;
+}
+
+/* Skips an id, a number or a word such as "false". */
+static const char *
+skip_word (const char *at)
+{
+  while (g_ascii_isalnum (*at) || *at == '-' || *at == '_' || *at == '.')
+    at++;
+
+  return at;
+}
+
+/* The end of the key that starts at @at, or NULL if there is no key. In a list, text that is cut
+ * off is a value. */
+static const char *
+skip_key (const char *at, gboolean is_in_list)
+{
+  gboolean is_quoted = *at == '"' || *at == '\'';
+  const char *end = skip_word (at + is_quoted);
+  gboolean is_one_word = *end == '\0' || *end == *at;
+
+  if (is_quoted)
+    {
+      end += strcspn (end, *at == '"' ? "\"{}[]," : "'{}[],");
+      end += *end == *at;
+    }
+  end = skip_spaces (end);
+  if (*end == ':')
+    return end + 1;
+
+  return *end == '\0' && is_quoted && is_one_word && !is_in_list ? end : NULL;
+}
+
+/* Skips a value with no quotation marks, such as "false". */
+static const char *
+skip_literal (const char *at)
+{
+  const char *end = skip_spaces (skip_word (skip_spaces (at)));
+
+  return *end == ',' || *end == '}' || *end == '\0' ? end : at;
+}
+
+static void
+end_line (GString *values)
+{
+  while (values->len > 0 && g_ascii_isspace (values->str[values->len - 1]))
+    g_string_truncate (values, values->len - 1);
+  if (values->len > 0)
+    g_string_append_c (values, '\n');
+}
+
+/* A stray quotation mark would turn the rest of the text inside out, so this does not pair them. It
+ * knows a key only by the marks around it. */
+char *
+safeguard_unparsed_dup_values (const char *text)
+{
+  GString *values = g_string_new (NULL);
+  gboolean is_in_list = FALSE;
+
+  for (const char *at = text; *at != '\0';)
+    {
+      char mark = *at++;
+
+      if (strchr ("{}[]", mark) != NULL)
+        is_in_list = mark == '[';
+
+      const char *next = mark == '{' || mark == ',' ? skip_spaces (at) : NULL;
+      /* In a sentence, a comma can come before a word and a colon. */
+      gboolean may_be_key = next != NULL && (mark == '{' || *next == '"' || *next == '\'');
+      const char *after_key = may_be_key ? skip_key (next, is_in_list) : NULL;
+
+      if (after_key != NULL)
+        at = skip_literal (after_key);
+      if (may_be_key || strchr ("}[]", mark) != NULL)
+        end_line (values);
+      else if (mark == '\\' && *at != '\0')
+        g_string_append_c (g_string_append_c (values, mark), *at++);
+      else if (mark != '"')
+        g_string_append_c (values, mark);
+    }
+  safeguard_unparsed_unescape (values->str);
+
+  return g_strstrip (g_string_free (values, FALSE));
+}

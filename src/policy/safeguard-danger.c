@@ -359,31 +359,6 @@ find_end_of_brief (const SafeguardScraps *scraps)
   return scraps->text;
 }
 
-/* Replaces the JSON escapes in @text. One that is damaged or cut off becomes a space. */
-static void
-unescape (char *text)
-{
-  for (const char *at = text; (*text = *at) != '\0';)
-    {
-      if (*at++ != '\\')
-        {
-          text++;
-          continue;
-        }
-
-      char kind = *at != '\0' ? *at++ : ' ';
-      gunichar letter = kind == 'n' ? '\n' : strchr ("\"\\/", kind) != NULL ? (gunichar)kind : 0;
-      guint n = 0;
-
-      at -= (guchar)kind >= 0x80; /* the first byte of a character, which stays whole */
-      for (; kind == 'u' && n < 4 && g_ascii_isxdigit (*at); n++)
-        letter = letter * 16 + (gunichar)g_ascii_xdigit_value (*at++);
-      text += g_unichar_to_utf8 (
-          letter != 0 && g_unichar_validate (letter) && (kind != 'u' || n == 4) ? letter : ' ',
-          text);
-    }
-}
-
 /* Whether the string that begins at the current scrap describes danger. A scrap is too short for a
  * sentence, so this reads to the closing quotation mark or the end of the line, and sets @end. */
 static gboolean
@@ -401,7 +376,7 @@ string_describes_danger (const SafeguardVocabulary *words,
 
   g_autofree char *string = g_utf8_make_valid (scraps->place, at - scraps->place);
 
-  unescape (string);
+  safeguard_unparsed_unescape (string);
 
   return describes_danger (words, string);
 }

@@ -7,4 +7,5 @@ safeguard_sources += files(
   'safeguard-record-names.c',
   'safeguard-record-order.c',
   'safeguard-record.c',
+  'safeguard-unreadable-payload.c',
 )

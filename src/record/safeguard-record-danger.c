@@ -3,6 +3,7 @@
 #include "safeguard-record-danger-private.h"
 
 #include "safeguard-error-parts-private.h"
+#include "safeguard-unreadable-payload-private.h"
 
 /* More than a whole form has. Each field needs an evaluation, and an error must be quick. */
 #define MAX_FIELDS_READ 500
@@ -52,6 +53,12 @@ safeguard_record_reject_event (SafeguardRecord *self, SafeguardEvent *event, GEr
 {
   guint n_read = 0;
 
+  if (error != NULL && safeguard_event_has_unreadable_payload (event))
+    {
+      g_autofree char *text = safeguard_event_recover_text (event);
+
+      safeguard_record_fail (self, text, error);
+    }
   SAFEGUARD_NODE_FOREACH (field, safeguard_event_peek_payload (event, NULL))
     {
       if (field->kind != SAFEGUARD_NODE_SCALAR)

@@ -10,6 +10,7 @@
 #include "safeguard-question-private.h"
 #include "safeguard-stance-private.h"
 #include "safeguard-table-names-private.h"
+#include "safeguard-unreadable-events-private.h"
 
 /**
  * SafeguardCheckRuling:
@@ -278,6 +279,7 @@ safeguard_check_ruling_new (SafeguardChecklist *checklist,
   SafeguardCheckRuling *self = g_object_new (SAFEGUARD_TYPE_CHECK_RULING, NULL);
 
   safeguard_ruling_set_up (SAFEGUARD_RULING (self), checklist->layers, at);
+  safeguard_ruling_check_unreadable (self, check);
   self->checklist = g_object_ref (checklist);
   self->facts = facts;
   safeguard_ruling_assume_notes (SAFEGUARD_RULING (self), check, facts);

@@ -28,7 +28,9 @@ struct _SafeguardRuling
   gboolean keeps_confirmed_headline; /* if a note only adds later steps */
 
   /* These are set before it is shared. Each may be NULL. */
-  char *left_out; /* a notice about the due dates that a subject handle does not give */
+  char *left_out;          /* a notice about the due dates that a subject handle does not give */
+  char *unreadable;        /* a notice about the events whose payloads could not be read */
+  char *unreadable_danger; /* a warning that one of them may describe danger */
   SafeguardSummaryParts *checked_summary; /* a handle's, once a record has added to it */
   SafeguardClock *borrowed_clock; /* another part's. It is listed, but no advice depends on it */
 
