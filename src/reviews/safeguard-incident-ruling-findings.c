@@ -9,6 +9,7 @@
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-join-private.h"
+#include "safeguard-incident-review-private.h"
 
 /* "the Panel, the Department for Education and Ofsted"; (transfer full). */
 static char *
@@ -225,7 +226,11 @@ add_answer (SafeguardIncidentRuling *self, GPtrArray *out)
         add_finding (out, "not-notifiable", self->reviews->otherwise_citations);
       break;
     case SAFEGUARD_ANSWER_UNDETERMINED:
-      add_finding (out, "notifiable-undetermined", NULL);
+      /* If only an open clock is in the way, the answer still depends on the rule for a "no". */
+      add_finding (out, "notifiable-undetermined",
+                   safeguard_incident_criteria_notify (self) == SAFEGUARD_ANSWER_NO
+                       ? self->reviews->otherwise_citations
+                       : NULL);
       break;
     case SAFEGUARD_ANSWER_UNDECIDED:
       add_finding (out, "notifiable-undecided", NULL);

@@ -113,6 +113,8 @@ struct _SafeguardIncidentRuling
   SafeguardStartedClocks clocks;
   SafeguardStartedClocks conditional; /* for criteria that may yet be met */
   SafeguardRecord *chronology;        /* the events that started the clocks */
+  /* Whether the events have opened a clock for each duty, whatever the facts say. */
+  gboolean awaits_notification, awaits_rapid_review;
 };
 
 struct _SafeguardIncidentRulingClass
