@@ -3,8 +3,7 @@
 #pragma once
 
 #include "safeguard-fields-private.h"
-
-#define SAFEGUARD_FIELD_NAME_POUNDS "pounds"
+#include "safeguard-typed-pounds-private.h"
 
 /* Whether @field is an amount that is stored in pence. */
 gboolean safeguard_field_is_in_pence (const SafeguardField *field);

@@ -8,6 +8,7 @@
 #include "safeguard-ids-private.h"
 #include "safeguard-listing-table-private.h"
 #include "safeguard-proceeding-private.h"
+#include "safeguard-typed-pounds-private.h"
 
 static const struct
 {
