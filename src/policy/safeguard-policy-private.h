@@ -25,6 +25,7 @@ gboolean safeguard_policy_check (SafeguardLayers *layers, SafeguardIssueLog *log
  * @layers. */
 void safeguard_policy_check_limits (SafeguardLayers *layers, SafeguardIssueLog *log);
 SafeguardTimescales *safeguard_policy_peek_timescales (SafeguardPolicy *self);
+const SafeguardActors *safeguard_policy_peek_actors (SafeguardPolicy *self);
 /* The same, except that a meeting has no limit if its frequency was set only for a period that has
  * passed. (transfer full) */
 SafeguardTimescales *safeguard_policy_find_timescales_of_day (SafeguardPolicy *self);
