@@ -194,21 +194,34 @@ function writeMembers(entries, depth) {
 }
 
 /**
- * JSON.parse(), but whole numbers that it would round are BigInts, and so are all amounts of money.
+ * JSON.parse(), but `convert` gets the digits of each whole number that it would round.
+ * @param {string} text
+ * @param {(digits: string) => unknown} convert
+ * @param {(key: string, value: any) => unknown} [revive] gets every other value
+ */
+function parse(text, convert = BigInt, revive) {
+  if (!LONG_NUMBER.test(text))
+    return JSON.parse(text, revive);
+  // The library writes no NUL, so one can mark such a number.
+  const marked = text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g,
+    found => /^-?\d+$/.test(found) && !Number.isSafeInteger(Number(found)) ? `"\\u0000${found}"` : found);
+  return JSON.parse(marked, (key, value) => {
+    if (typeof value === 'string' && value[0] === '\0')
+      return convert(value.slice(1));
+    return revive ? revive(key, value) : value;
+  });
+}
+
+/**
+ * parse(), but all amounts of money are BigInts too.
  * @param {string} text
  * @param {boolean} ofFund
  */
 function read(text, ofFund) {
-  // No answer has a NUL, so that it can mark what was a number.
-  const exact = LONG_NUMBER.test(text)
-    ? text.replace(/"(?:[^"\\]|\\.)*"|-?\d{16,}(?![\d.eE])/g, found => found[0] === '"' ? found : `"\\u0000${found}"`)
-    : text;
-  if (exact === text && !ofFund && !/pence"(?<="pence")/.test(text))
-    return JSON.parse(text);
-  return JSON.parse(exact, (key, value) => {
-    if (typeof value === 'string' && value[0] === '\0')
-      return BigInt(value.slice(1));
-    if (typeof value === 'number' && (key === 'pence' || ofFund && (AMOUNTS.has(key) || YEARLY_AMOUNT.test(key))))
+  if (!ofFund && !/pence"(?<="pence")/.test(text))
+    return parse(text);
+  return parse(text, BigInt, (key, value) => {
+    if (Number.isInteger(value) && (key === 'pence' || ofFund && (AMOUNTS.has(key) || YEARLY_AMOUNT.test(key))))
       return BigInt(value);
     return key === 'quarters' && Array.isArray(value) ? value.map(BigInt) : value;
   });
@@ -638,4 +651,4 @@ function open(options = {}) {
   return new Door(checkOptions(options, ['packs']).packs);
 }
 
-module.exports = {LIST_DUE, answerBy, checkObject, checkOptions, checkText, currentTime, isPlain, membersOf, open, openForRecords, refuse, typeOf, write, Door, LONG_NUMBER, SafeguardError};
+module.exports = {LIST_DUE, answerBy, checkObject, checkOptions, checkText, currentTime, isPlain, membersOf, open, openForRecords, parse, refuse, typeOf, write, Door, SafeguardError};

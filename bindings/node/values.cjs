@@ -2,7 +2,7 @@
 /* eslint-env node */
 'use strict';
 // The classes of a result. They ask the library for each detail when it is first read.
-const {LONG_NUMBER} = require('./door.cjs');
+const {parse} = require('./door.cjs');
 /** @type {Record<string, {parent: string | null, attributes: string[][]}>} */
 const TYPES = require('./results.cjs');
 
@@ -11,20 +11,6 @@ const TYPES = require('./results.cjs');
 /** @param {string} name */
 function camelCase(name) {
   return name.replace(/_(.)/g, (_, letter) => letter.toUpperCase());
-}
-
-/**
- * JSON.parse(), but `convert` gets the digits of each whole number that it would round.
- * @param {string} text
- * @param {(digits: string) => unknown} convert
- */
-function parse(text, convert = BigInt) {
-  if (!LONG_NUMBER.test(text))
-    return JSON.parse(text);
-  // The library writes no NUL, so one can mark such a number.
-  const marked = text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g,
-    found => /^-?\d+$/.test(found) && !Number.isSafeInteger(Number(found)) ? `"\\u0000${found}"` : found);
-  return JSON.parse(marked, (_, value) => typeof value === 'string' && value[0] === '\0' ? convert(value.slice(1)) : value);
 }
 
 /**
