@@ -3,6 +3,7 @@
 
 #include "safeguard-list-private.h"
 #include "safeguard-record-danger-private.h"
+#include "safeguard-issue-remedy-private.h"
 
 /**
  * SafeguardRecord:
@@ -62,6 +63,20 @@ add_event (SafeguardRecord *self, SafeguardEvent *event)
   g_hash_table_add (self->ids, (gpointer)id);
 }
 
+static void
+say_where_events_are_listed (GError **error)
+{
+  if (error == NULL || !g_error_matches (*error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_EVENT))
+    return;
+
+  const char *own = safeguard_issue_peek_own_remedy (safeguard_error_peek_issue (*error));
+  g_autofree char *remedy
+      = g_strconcat (own != NULL ? own : "", own != NULL ? " " : "",
+                     "The manual lists each handle's events, in reference/handle-events.md.", NULL);
+
+  safeguard_error_set_remedy (error, remedy);
+}
+
 /**
  * safeguard_record_append:
  * @self: a record
@@ -104,7 +119,10 @@ safeguard_record_append (SafeguardRecord *self, SafeguardEvent *event, GError **
     }
 
   if (klass->accepts_event != NULL && !klass->accepts_event (self, event, error))
-    return safeguard_record_reject_event (self, event, error);
+    {
+      say_where_events_are_listed (error);
+      return safeguard_record_reject_event (self, event, error);
+    }
   add_event (self, event);
 
   return TRUE;
