@@ -101,6 +101,7 @@
     <file alias="review-checklist.yaml">defaults/review-checklist.yaml</file>
     <file alias="journey.yaml">defaults/journey.yaml</file>
     <file alias="review-terms.yaml">defaults/review-terms.yaml</file>
+    <file alias="subject-handles.yaml">defaults/subject-handles.yaml</file>
     <file alias="text-reading.yaml">defaults/text-reading.yaml</file>
     <file alias="advice-review.yaml">defaults/advice-review.yaml</file>
     <file alias="rules-document.yaml">defaults/rules-document.yaml</file>

@@ -8,6 +8,7 @@
 #include "safeguard-list-private.h"
 #include "safeguard-text-danger-private.h"
 #include "safeguard-summary-notices-private.h"
+#include "safeguard-area-request-private.h"
 
 static const struct
 {
@@ -114,6 +115,7 @@ static void
 add_findings (SafeguardResult *result, gboolean takes_new_date, SafeguardSummaryParts *parts)
 {
   g_autoptr (GListModel) all = safeguard_ruling_get_findings (SAFEGUARD_RULING (result));
+  gboolean can_redate = takes_new_date && !safeguard_area_is_for_handle (result->context.area);
 
   for (const char *const *code = findings; *code != NULL; code++)
     for (guint i = 0; i < g_list_model_get_n_items (all); i++)
@@ -121,7 +123,7 @@ add_findings (SafeguardResult *result, gboolean takes_new_date, SafeguardSummary
         {
           g_autofree char *notice = g_strconcat (
               safeguard_finding_get_message (safeguard_list_peek (all, i)),
-              takes_new_date ? " If a later date has been agreed, record 'redated'." : NULL, NULL);
+              can_redate ? " If a later date has been agreed, record 'redated'." : NULL, NULL);
 
           safeguard_summary_add_notice (parts, notice);
           break;

@@ -14,7 +14,7 @@ typedef struct
   /* Set by safeguard_handle_merge_clocks(). */
   GHashTable *event_days;  /* the set of dates on which @input has an event */
   GListModel *clocks;      /* those of the answer */
-  GPtrArray *done_late;    /* the clocks that were met late, and are not in @clocks */
+  GPtrArray *missed;       /* the late and expired clocks that are not in @clocks */
   gboolean has_new_clocks; /* they differ from those of @own */
   gboolean shows_notified; /* an event meets a duty to notify that @own still asks for */
 } SafeguardHandleCheck;
@@ -39,6 +39,31 @@ SafeguardDayNumber safeguard_handle_find_day_notified (const SafeguardHandleChec
 gboolean safeguard_handle_leaves_out (const SafeguardHandleCheck *self,
                                       const SafeguardItemParts *item);
 
+/* Whether an event started the deadline of @item, and no date had to be guessed. */
+gboolean safeguard_handle_has_certain_deadline (const SafeguardHandleCheck *self,
+                                                const SafeguardItemParts *item);
+/* Puts the record's @clock at @place in @clocks, or at the end. */
+void safeguard_handle_take_clock (SafeguardHandleCheck *self,
+                                  GPtrArray *clocks,
+                                  guint place,
+                                  SafeguardClock *clock);
+
+/* --- safeguard-handle-rounds.c */
+
+/* Replaces each of @clocks that can happen again with the record's latest round. */
+void safeguard_handle_take_latest_rounds (SafeguardHandleCheck *self, GPtrArray *clocks);
+/* Whether @item is a round of one of @clocks. */
+gboolean safeguard_handle_is_round (const SafeguardHandleCheck *self,
+                                    const SafeguardItemParts *item,
+                                    const GPtrArray *clocks);
+/* Whether an event means that nobody needs to meet @clock, as an order does for police protection.
+ */
+gboolean safeguard_handle_is_replaced (const SafeguardHandleCheck *self,
+                                       const SafeguardClock *clock);
+/* Adds a notice for each round that ended without being done. */
+void safeguard_handle_name_undone_rounds (const SafeguardHandleCheck *self,
+                                          SafeguardSummaryParts *summary);
+
 /* --- safeguard-handle-summary.c */
 
 /* Raises the urgency, the action and the warning about the family to those of @other. */
@@ -53,7 +78,7 @@ void safeguard_handle_drop_done_work (const SafeguardHandleCheck *self,
 /* Adds each overdue clock, and each that the record has open, unless a step already names it. */
 void safeguard_handle_name_clocks (const SafeguardHandleCheck *self,
                                    SafeguardSummaryParts *summary);
-/* Gives @answer a finding for each clock in `done_late`. @summary names the first few. */
+/* Gives @answer a finding for each clock in `missed`. @summary names the first few. */
 void safeguard_handle_keep_missed_deadlines (const SafeguardHandleCheck *self,
                                              SafeguardRuling *answer,
                                              SafeguardSummaryParts *summary);

@@ -8,6 +8,7 @@
 #include "safeguard-concern-file-private.h"
 #include "safeguard-readings-private.h"
 #include "safeguard-patterns-private.h"
+#include "safeguard-concern-endings-private.h"
 
 static gconstpointer
 find_event_rule (SafeguardConcern *concern, const char *name)
@@ -36,12 +37,19 @@ static gboolean
 import_events (SafeguardAreaRecord *record, gpointer input, GError **error)
 {
   const GPtrArray *events = SAFEGUARD_RECORD (input)->events;
+  SafeguardMoment now = safeguard_area_get_now (record->area);
+  SafeguardEvent *treatment
+      = SAFEGUARD_IS_CONCERN (input) ? safeguard_concern_find_treatment (input, &now) : NULL;
 
   for (guint i = 0; i < events->len; i++)
     {
       const char *type = safeguard_event_get_event_type (events->pdata[i]);
       g_autofree char *id = NULL;
 
+      /* In a record, a visit could end other steps too. */
+      if (SAFEGUARD_IS_CONCERN (input) && safeguard_concern_is_hospital_visit (events->pdata[i])
+          && events->pdata[i] != treatment)
+        continue;
       if (SAFEGUARD_IS_INCIDENT (input))
         id = safeguard_reviews_understand_event (SAFEGUARD_INCIDENT (input)->reviews, type, NULL);
       if (!safeguard_area_record_import_event (record, events->pdata[i], id, error))

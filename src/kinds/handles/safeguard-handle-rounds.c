@@ -1,0 +1,159 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Follows the timescales that start again, such as a second period of police protection. */
+#include "safeguard-handle-check-private.h"
+
+#include "safeguard-clock-private.h"
+#include "safeguard-concern-endings-private.h"
+
+/* The events that replace the timescale of @clock. It is NULL if the handle follows no rounds. */
+static const SafeguardNode *
+find_rule (const SafeguardClock *clock)
+{
+  return safeguard_node_get (safeguard_handle_defaults_get ("rounds"), clock->rule->id);
+}
+
+static gboolean
+is_round_of (const SafeguardHandleCheck *self,
+             const SafeguardItemParts *item,
+             const SafeguardClock *clock)
+{
+  return item->clock != NULL && g_str_equal (item->clock->rule->id, clock->rule->id)
+         && find_rule (clock) != NULL && safeguard_handle_has_certain_deadline (self, item);
+}
+
+gboolean
+safeguard_handle_is_round (const SafeguardHandleCheck *self,
+                           const SafeguardItemParts *item,
+                           const GPtrArray *clocks)
+{
+  for (guint i = 0; i < clocks->len; i++)
+    if (is_round_of (self, item, clocks->pdata[i]))
+      return TRUE;
+
+  return FALSE;
+}
+
+gboolean
+safeguard_handle_is_replaced (const SafeguardHandleCheck *self, const SafeguardClock *clock)
+{
+  const GPtrArray *events = safeguard_history_get_events (self->result->context.history);
+
+  SAFEGUARD_NODE_FOREACH (type, find_rule (clock))
+    for (guint i = 0; i < events->len; i++)
+      if (safeguard_event_is_of_type (events->pdata[i], type->text)
+          && safeguard_moment_compare (safeguard_event_peek_moment (events->pdata[i]),
+                                       &clock->started)
+                 > 0)
+        return TRUE;
+
+  return FALSE;
+}
+
+/* The record's rounds of one of the handle's clocks. Each may be NULL. */
+typedef struct
+{
+  const SafeguardItemParts *own; /* the one that the handle has */
+  const SafeguardItemParts *latest;
+} Rounds;
+
+static Rounds
+find_rounds (const SafeguardHandleCheck *self, const SafeguardClock *own)
+{
+  const GPtrArray *items = safeguard_result_peek_plan (self->result)->items;
+  Rounds found = {NULL, NULL};
+
+  for (guint i = 0; i < items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
+
+      if (!is_round_of (self, item, own))
+        continue;
+      if (item->clock->started.day == own->started.day
+          && (found.own == NULL || safeguard_item_parts_is_open (item)))
+        found.own = item;
+      if (found.latest == NULL || item->clock->started.day >= found.latest->clock->started.day)
+        found.latest = item;
+    }
+
+  return found;
+}
+
+/* A period that has expired, such as police protection, is no longer an open task. */
+static gboolean
+is_unfinished (const SafeguardItemParts *item)
+{
+  gboolean has_expired
+      = item->clock->state == SAFEGUARD_CLOCK_STATE_EXPIRED && item->ended_by == NULL;
+
+  return has_expired || safeguard_item_parts_is_open (item);
+}
+
+/* A call with no time has no findings about lateness, so a late round has to stay as the clock. */
+static gboolean
+is_only_sign_of_lateness (const SafeguardClock *own)
+{
+  return own->state == SAFEGUARD_CLOCK_STATE_NOT_ASKED && own->dates.met.day > own->dates.due.day;
+}
+
+/* Whether one of the handle's endings, such as a declined interview, has ended @item. */
+static gboolean
+was_declined (const SafeguardHandleCheck *self, const SafeguardItemParts *item)
+{
+  SafeguardEvent *ending
+      = item != NULL && item->ended_by != NULL
+            ? safeguard_history_find (self->result->context.history, item->ended_by)
+            : NULL;
+
+  return ending != NULL && safeguard_concern_is_ending (ending);
+}
+
+void
+safeguard_handle_take_latest_rounds (SafeguardHandleCheck *self, GPtrArray *clocks)
+{
+  for (guint i = 0; i < clocks->len; i++)
+    {
+      const SafeguardClock *own = clocks->pdata[i];
+
+      if (find_rule (own) == NULL || own->started.day == 0)
+        continue;
+
+      Rounds rounds = find_rounds (self, own);
+      gboolean is_still_open = rounds.own != NULL && safeguard_item_parts_is_open (rounds.own);
+      gboolean has_later_round = rounds.latest != NULL && is_unfinished (rounds.latest)
+                                 && rounds.latest->clock->started.day > own->started.day;
+
+      if (is_still_open || is_only_sign_of_lateness (own))
+        continue;
+      if (has_later_round)
+        safeguard_handle_take_clock (self, clocks, i, rounds.latest->clock);
+      else if (own->dates.met.day == 0 && was_declined (self, rounds.own))
+        {
+          rounds.own->clock->state = SAFEGUARD_CLOCK_STATE_NOT_APPLICABLE;
+          safeguard_handle_take_clock (self, clocks, i, rounds.own->clock);
+        }
+    }
+}
+
+void
+safeguard_handle_name_undone_rounds (const SafeguardHandleCheck *self,
+                                     SafeguardSummaryParts *summary)
+{
+  const GPtrArray *items = safeguard_result_peek_plan (self->result)->items;
+  const SafeguardClock *last = NULL;
+
+  for (guint i = 0; i < items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
+
+      if (item->is_ended_undone && item->clock != NULL && is_round_of (self, item, item->clock))
+        last = item->clock;
+    }
+  if (last == NULL)
+    return;
+
+  g_autofree char *due = safeguard_day_number_to_text (last->dates.due.day);
+  g_autofree char *notice = g_strdup_printf (
+      "%s: this was due on %s, and ended without being recorded as done.", last->rule->name, due);
+
+  safeguard_summary_add_notice (summary, notice);
+}
