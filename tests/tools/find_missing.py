@@ -11,6 +11,7 @@ It also needs whatever the helpers that it imports need.
 """
 import collections
 import importlib.util
+import itertools
 import pathlib
 import re
 import shutil
@@ -24,7 +25,7 @@ BUILD_PARTS = ('running', 'http')
 
 
 def find_missing(requirements):
-    """Gives the part of each missing tool."""
+    """Gives the way to look for each missing tool, and its part."""
     missing, part = {}, None
     for line in requirements.read_text(encoding='utf-8').splitlines():
         if line.startswith('['):
@@ -32,12 +33,12 @@ def find_missing(requirements):
         elif line and not line.startswith('#') and part not in BUILD_PARTS:
             way, tool = line.split()[:2]
             if way in IS_FOUND and not IS_FOUND[way](tool):
-                missing[tool] = part
+                missing[tool] = way, part
     return missing
 
 
 def find_needs(scripts):
-    """Gives the names of the modules and tools that each script needs, through any of its helpers."""
+    """Gives what each script needs, through any of its helpers, as pairs such as ('module', 'yaml')."""
     named = collections.defaultdict(list)
     for script in scripts:
         named[script.stem].append(script)
@@ -45,7 +46,9 @@ def find_needs(scripts):
     for script in scripts:
         text = script.read_text(encoding='utf-8')
         imported = {first or second for first, second in IMPORT.findall(text)} - {script.stem}
-        needs[script] = imported.union(*(line.split() for line in NEEDS.findall(text)))
+        declared = ' '.join(NEEDS.findall(text)).split()
+        # An import never needs a program, even if it has the same name, as sqlite3 does.
+        needs[script] = {*itertools.product(['module'], imported), *itertools.product(IS_FOUND, declared)}
         # A helper in the script's own folder hides any other with that name.
         helpers[script] = [helper for name in imported for helper in named[name]
                            if helper.parent == script.parent or script.with_name(helper.name) not in named[name]]
@@ -69,8 +72,8 @@ def main(requirements, folder, table):
     scripts = sorted(path for pattern in ('*/*.py', '*/*/*.py', '*/*.sh') for path in folder.glob(pattern))
     needs = find_needs(scripts) if missing else {}
     lines = []
-    for tool, part in missing.items():
-        users = [script for script in scripts if tool in needs[script]]
+    for tool, (way, part) in missing.items():
+        users = [script for script in scripts if (way, tool) in needs[script]]
         lines += [f'{tool} {script}\n' for script in users]
         tests = [script.relative_to(folder).as_posix() for script in users if is_test(script)]
         print(tool, part, ' '.join(tests), sep='\t')

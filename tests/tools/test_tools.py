@@ -15,12 +15,13 @@ program  no-such-compiler  a compiler
 [testing]
 program  sh                a shell
 program  no-such-program   a program
-module   json              JSON
+program  keyword           a program with the name of a module
+module   sys               a module that is always there
 module   no_such_module    a module
 library  no-such-library   a library
 '''
 SCRIPTS = {
-    'a/test_ready.py': f'{NEEDS} sh\nimport json\nimport helper\nraise SystemExit(5)',
+    'a/test_ready.py': f'{NEEDS} sh\nimport keyword\nimport sys\nimport helper\nraise SystemExit(5)',
     'a/helper.py': 'import test_ready',
     'a/test_guarded.py': 'try:\n    import no_such_module\nexcept ImportError:\n    pass',
     'a/test_direct.py': 'from no_such_module.part import name',
@@ -52,6 +53,7 @@ class ToolsTest(unittest.TestCase):
     def test_each_missing_tool_is_listed_with_its_tests(self):
         self.assertEqual([line.split('\t') for line in self.found.splitlines()],
                          [['no-such-program', 'testing', 'a/test_both.py b/check.sh'],
+                          ['keyword', 'testing', ''],
                           ['no_such_module', 'testing', 'a/test_both.py a/test_direct.py']])
 
     def test_a_skipped_test_names_its_tools(self):
