@@ -68,6 +68,7 @@ static void
 join_episodes (GArray *rows)
 {
   int open = -1;
+  SafeguardCaseRow last = {0};
 
   for (guint i = 0, n = rows->len; i < n; i++)
     {
@@ -75,6 +76,9 @@ join_episodes (GArray *rows)
 
       if (episode.kind != SAFEGUARD_CASE_CARE_EPISODE)
         continue;
+      if (safeguard_case_episode_is_false_start (&last, &episode))
+        episode.says &= (guint8)~SAFEGUARD_CASE_BEGINS_CARE;
+      last = episode;
       if (begins_care (rows, open, &episode))
         {
           gboolean is_start = open >= 0 || (episode.says & SAFEGUARD_CASE_BEGINS_CARE) != 0;

@@ -33,6 +33,7 @@ enum
   /* Referral: the assessment's cell in the same row is empty. */
   SAFEGUARD_CASE_NOT_ASSESSED = 1 << 3,
   SAFEGUARD_CASE_ENDS_CARE = 1 << 4,
+  SAFEGUARD_CASE_CARE_GOES_ON = 1 << 1, /* episode: it ended only because another began */
   SAFEGUARD_CASE_MOVES = 1 << 5,        /* to another placement */
   SAFEGUARD_CASE_LOST = 1 << 5,         /* other rows: no file shows the outcome */
   SAFEGUARD_CASE_COUNTED = 1 << 6,      /* the number of earlier ones is known */
@@ -76,6 +77,17 @@ static inline gboolean
 safeguard_case_row_is_referral (const SafeguardCaseRow *row)
 {
   return row->kind == SAFEGUARD_CASE_REFERRAL && (row->says & SAFEGUARD_CASE_NOT_A_REFERRAL) == 0;
+}
+
+/* Whether the episode @next is coded as the start of care, although @last ended on that date with
+ * the code for care that goes on. A change to or from short breaks does start a new period. */
+static inline gboolean
+safeguard_case_episode_is_false_start (const SafeguardCaseRow *last, const SafeguardCaseRow *next)
+{
+  return last->kind == SAFEGUARD_CASE_CARE_EPISODE && last->to == next->from
+         && (last->says & SAFEGUARD_CASE_CARE_GOES_ON) != 0
+         && (next->says & SAFEGUARD_CASE_BEGINS_CARE) != 0
+         && ((last->says ^ next->says) & SAFEGUARD_CASE_SHORT_BREAKS) == 0;
 }
 
 /* The kinds of work that the files record. Other kinds are never reported as late. */

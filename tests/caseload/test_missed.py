@@ -72,6 +72,23 @@ class MissedTest(unittest.TestCase):
         answer['measures'] = {one['id']: (one['numerator'], one['denominator']) for one in answer['measures']}
         return answer
 
+    def test_a_move_that_is_coded_as_a_start_keeps_the_period_of_care(self):
+        def episodes(ended, reason, began, status='C2'):
+            return EPISODES + f'A,20/03/2024,{began},{status},,\nA,06/01/2022,S,C2,{ended},{reason}\n'
+
+        def duties(*codes):
+            return self.owed(episodes(*codes), REVIEWS + 'A,02/03/2015,03/07/2023\n')['A']
+
+        overdue = ('looked-after-review', 'overdue', '2024-01-03')
+        self.assertIn(overdue, duties('20/03/2024', 'X1', 'S'))
+        self.assertEqual(duties('20/03/2024', 'X1', 'S'), duties('20/03/2024', 'X1', 'P'))
+        self.assertEqual(self.totals(episodes('20/03/2024', 'X1', 'S'))['measures'],
+                         self.totals(episodes('20/03/2024', 'X1', 'P'))['measures'])
+        self.assertEqual(len(self.faults(episodes('20/03/2024', 'X1', 'S'))), 1)
+        for codes in ('20/03/2024', 'E4A', 'S'), ('19/03/2024', 'X1', 'S'), ('20/03/2024', 'X1', 'S', 'V4'):
+            self.assertNotIn(overdue, duties(*codes))
+            self.assertEqual(self.faults(episodes(*codes)), [])
+
     def test_a_child_who_died_or_turned_18(self):
         case = referral('2023-10-16', assessment=begun('2023-10-16'))
         ended, overdue = ([('assessment', state, '2023-12-18')] for state in ('ended', 'overdue'))
@@ -355,6 +372,7 @@ class MissedTest(unittest.TestCase):
                 ('141', EPISODES + 'A,31/06/2023,S,C2,,\nB,05/06/2023,S,C2,,\n'),
                 ('148', EPISODES + 'A,05/06/2023,S,C2,,E4A\n'),
                 ('142', EPISODES + 'A,05/06/2023,S,C2,,\nA,05/09/2023,S,C2,,\n'),
+                ('431', EPISODES + 'A,05/06/2023,S,C2,05/09/2023,X1\nA,05/09/2023,S,C2,,\n'),
                 ('501', EPISODES + 'A,05/06/2023,S,C2,05/10/2023,E4A\nA,05/09/2023,S,C2,,\n')):
             with self.subTest(number):
                 name = 'a.xml' if text.startswith('<') else 'a.csv'

@@ -55,6 +55,10 @@ describe (const SafeguardCaseRow *first, const SafeguardCaseRow *then)
 {
   gboolean plans = first->kind == SAFEGUARD_CASE_PLAN;
 
+  if (safeguard_case_episode_is_false_start (first, then))
+    return (SafeguardCaseWrong){
+        "431", "an episode of care starts with S on the date when the last one ended with X1. "
+               "They are counted as one period of care, with a change of placement"};
   if (first->from == then->from || (first->to != 0 && first->to <= then->from))
     return nothing;
   if (first->kind == SAFEGUARD_CASE_ASSESSMENT || first->kind == SAFEGUARD_CASE_ENQUIRY)

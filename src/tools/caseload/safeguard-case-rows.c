@@ -214,8 +214,9 @@ read_codes (const SafeguardCaseFrame *frame)
   if (began[0] != '\0' && g_ascii_toupper (began[0]) != 'L')
     says |= SAFEGUARD_CASE_MOVES;
   if (safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED) != 0
-      && ended[0] != '\0' && g_ascii_strcasecmp (ended, "X1") != 0)
-    says |= SAFEGUARD_CASE_ENDS_CARE;
+      && ended[0] != '\0')
+    says |= g_ascii_strcasecmp (ended, "X1") == 0 ? SAFEGUARD_CASE_CARE_GOES_ON
+                                                  : SAFEGUARD_CASE_ENDS_CARE;
 
   return says;
 }
