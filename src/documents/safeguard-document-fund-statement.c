@@ -289,7 +289,7 @@ add_each_reserve (SafeguardComposer *self, const SafeguardOutlook *outlook)
     {
       const char *name = safeguard_funding_get_reserve (outlook->funding, i)->name;
       SafeguardHolding opening
-          = safeguard_statement_get_holding (outlook->book, i, outlook->year - 1);
+          = safeguard_statement_get_opening_holding (outlook->book, i, outlook->year);
       SafeguardHolding closing = safeguard_statement_get_holding (outlook->book, i, outlook->year);
 
       if (!closing.is_recorded)

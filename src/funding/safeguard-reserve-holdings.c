@@ -15,9 +15,66 @@ compare_moves (gconstpointer a, gconstpointer b)
                                 : (one->pence < other->pence) - (one->pence > other->pence);
 }
 
+static gboolean
+moves_money (const SafeguardFundAct *act)
+{
+  return act->reserve >= 0 || safeguard_fund_type_is_income (act->type)
+         || act->type == SAFEGUARD_FUND_PAID || act->type == SAFEGUARD_FUND_SPENT
+         || act->type == SAFEGUARD_FUND_RESERVATION_POSTED || act->type == SAFEGUARD_FUND_ENTRY;
+}
+
+/* The first year in which money moved. A budget, a pledge or an opening balance is often dated
+ * before that year, and so is a contribution that is paid in advance. */
+static gint
+find_first_year (const SafeguardBook *book)
+{
+  gint first = G_MAXINT;
+
+  for (guint i = 0; i < book->acts->len; i++)
+    {
+      const SafeguardFundAct *act = book->acts->pdata[i];
+
+      if (moves_money (act))
+        first = MIN (first, MAX (safeguard_fund_act_get_day_year (act), act->year));
+    }
+
+  return first;
+}
+
+static gboolean
+may_predate_records (const SafeguardFundAct *act)
+{
+  return act->type == SAFEGUARD_FUND_RESERVE_ADDED && act->from_balance != SAFEGUARD_FUND_SAID_YES
+         && act->moment.day
+                == safeguard_financial_year_begin (safeguard_fund_act_get_day_year (act));
+}
+
+/* The ledger counts a correction in the year when it is made, so a later one is left out. */
+static gint64
+get_opening_amount (const SafeguardBook *book, const SafeguardFundAct *act)
+{
+  gint64 pence = act->pence, corrected = safeguard_book_get_amount (book, act);
+
+  if (corrected == pence
+      || safeguard_funding_get_reserve (book->funding, (guint)act->reserve)->outside)
+    return corrected;
+  for (guint i = 0; i < book->acts->len; i++)
+    {
+      const SafeguardFundAct *other = book->acts->pdata[i];
+
+      if (other->type == SAFEGUARD_FUND_CORRECTED && g_strcmp0 (other->target, act->id) == 0
+          && safeguard_fund_act_get_day_year (other) <= safeguard_fund_act_get_day_year (act))
+        pence = other->pence;
+    }
+
+  return pence;
+}
+
 void
 safeguard_book_list_reserve_moves (SafeguardBook *self, const SafeguardBook *source)
 {
+  gint first_year = 0;
+
   for (guint i = 0; i < source->acts->len; i++)
     {
       const SafeguardFundAct *act = source->acts->pdata[i];
@@ -27,8 +84,12 @@ safeguard_book_list_reserve_moves (SafeguardBook *self, const SafeguardBook *sou
 
       gint64 pence = safeguard_book_get_amount (source, act);
       SafeguardReserveMove move = {(guint)act->reserve, act->moment.day,
-                                   act->type == SAFEGUARD_FUND_RESERVE_DRAWN ? -pence : pence};
+                                   act->type == SAFEGUARD_FUND_RESERVE_DRAWN ? -pence : pence, 0};
 
+      if (first_year == 0)
+        first_year = find_first_year (source);
+      if (may_predate_records (act) && safeguard_fund_act_get_day_year (act) == first_year)
+        move.opening = get_opening_amount (source, act);
       g_array_append_val (self->reserve_moves, move);
     }
   g_array_sort (self->reserve_moves, compare_moves);
@@ -64,6 +125,24 @@ safeguard_statement_get_holding (const SafeguardBook *book, guint reserve, gint 
   return (SafeguardHolding){self.is_recorded || pence != 0, FALSE, pence};
 }
 
+SafeguardHolding
+safeguard_statement_get_opening_holding (const SafeguardBook *book, guint reserve, gint year)
+{
+  SafeguardHolding self = safeguard_statement_get_holding (book, reserve, year - 1);
+
+  for (guint i = 0; i < book->reserve_moves->len; i++)
+    {
+      const SafeguardReserveMove *move
+          = &g_array_index (book->reserve_moves, SafeguardReserveMove, i);
+
+      if (move->reserve == reserve && safeguard_day_number_get_financial_year (move->day) == year)
+        self.pence += move->opening;
+    }
+  self.is_recorded |= self.pence > 0;
+
+  return self;
+}
+
 /* Adds the year's additions to @added, and its drawings to @drawn. */
 static void
 add_up_moves (const SafeguardBook *book, guint reserve, gint year, gint64 *added, gint64 *drawn)
@@ -74,7 +153,7 @@ add_up_moves (const SafeguardBook *book, guint reserve, gint year, gint64 *added
           = &g_array_index (book->reserve_moves, SafeguardReserveMove, i);
 
       if (move->reserve == reserve && safeguard_day_number_get_financial_year (move->day) == year)
-        *(move->pence > 0 ? added : drawn) += ABS (move->pence);
+        *(move->pence > 0 ? added : drawn) += ABS (move->pence) - move->opening;
     }
 }
 
@@ -91,7 +170,7 @@ safeguard_statement_get_reserves (const SafeguardBook *book, gint year)
 
   for (guint i = 0; i < book->funding->reserves->len; i++)
     {
-      SafeguardHolding opening = safeguard_statement_get_holding (book, i, year - 1);
+      SafeguardHolding opening = safeguard_statement_get_opening_holding (book, i, year);
       SafeguardHolding closing = safeguard_statement_get_holding (book, i, year);
 
       /* With no holding ever recorded, another agency's reserve is only a source of income. */

@@ -23,7 +23,8 @@ typedef struct
 {
   guint reserve;
   SafeguardDayNumber day;
-  gint64 pence; /* negative for a drawing */
+  gint64 pence;   /* negative for a drawing */
+  gint64 opening; /* what it adds to the year's opening reserve, if it predates the records */
 } SafeguardReserveMove;
 
 /* What one reserve holds at the end of a year, or on the statement's date if that is earlier. */
@@ -38,3 +39,7 @@ typedef struct
 void safeguard_book_list_reserve_moves (SafeguardBook *self, const SafeguardBook *source);
 SafeguardHolding
 safeguard_statement_get_holding (const SafeguardBook *book, guint reserve, gint year);
+/* The same at the start of @year. In the first year of the records, it includes what was entered on
+ * 1 April and was not moved from the balance. */
+SafeguardHolding
+safeguard_statement_get_opening_holding (const SafeguardBook *book, guint reserve, gint year);

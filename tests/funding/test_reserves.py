@@ -85,7 +85,7 @@ class KeptOutside(unittest.TestCase):
         self.assertEqual((result.fund.income_total, result.fund.balance), (1_400_000, 1_400_000))
         self.assertEqual((read_result(result)['reserves'][0]['pence'], read_result(result)['cover']['held']),
                          (600_000, 1_400_000))
-        self.assertEqual(list(read_reserve(self.fund).values()), [0, 0, 2_000_000, 1_400_000, 600_000])
+        self.assertEqual(list(read_reserve(self.fund).values()), [2_000_000, 0, 0, 1_400_000, 600_000])
         self.assertIn('£6,000', find(result, 'reserve-kept-outside')[0])
 
     def test_money_that_is_moved_there_leaves_the_bank(self):
@@ -93,7 +93,7 @@ class KeptOutside(unittest.TestCase):
         self.fund.add('reserve-added', at='2017-06-01', reserve=COUNCIL, pence=100_000, from_balance=True)
         result = self.fund.evaluate()
         self.assertEqual((result.fund.balance, read_result(result)['cover']['held']), (400_000, 400_000))
-        self.assertEqual(list(read_reserve(self.fund).values()), [0, 100_000, 2_000_000, 0, 2_100_000])
+        self.assertEqual(list(read_reserve(self.fund).values()), [2_000_000, 100_000, 0, 0, 2_100_000])
 
     def test_a_larger_drawing_is_income_and_the_holding_is_unknown(self):
         drawing = self.fund.add('reserve-drawn', at='2017-10-01', reserve=COUNCIL, pence=2_500_000)
