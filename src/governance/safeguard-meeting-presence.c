@@ -4,6 +4,7 @@
 #include "safeguard-actors-partners-private.h"
 
 #include <string.h>
+#include "safeguard-own-partnership-private.h"
 
 /* Who is there at a moment, and what it counts for. */
 
@@ -430,6 +431,20 @@ free_person (gpointer person)
   g_free (person);
 }
 
+/* The partnership's own staff do not make up the number of agencies. */
+static const char *
+find_counted_agency (const SafeguardMeeting *meeting, const SafeguardAttendee *attendee)
+{
+  const SafeguardOrganisation *who = attendee->organisation;
+
+  if (who == NULL || who->agency == NULL
+      || safeguard_actors_is_partner (meeting->governance->actors, who->agency)
+      || !safeguard_organisation_is_own_partnership (who, meeting->governance->actors, NULL))
+    return safeguard_attendee_get_agency (attendee);
+
+  return attendee->seat != NULL ? attendee->seat->agency : NULL;
+}
+
 static SafeguardCounted
 describe_entry (SafeguardRoll *self,
                 const SafeguardAttendee *attendee,
@@ -439,7 +454,7 @@ describe_entry (SafeguardRoll *self,
   SafeguardMeeting *meeting = self->meeting;
   gboolean of_body
       = attendee->seat != NULL && safeguard_seat_is_of (attendee->seat, meeting->body->id);
-  int agency = safeguard_index_find (agencies, safeguard_attendee_get_agency (attendee));
+  int agency = safeguard_index_find (agencies, find_counted_agency (meeting, attendee));
   g_autofree char *key = g_strdup_printf (
       "%d %d %u %u %u %d %p", agency, is_unrecognised (attendee) ? -1 : attendee->agency != NULL,
       attendee->as, attendee->authority, attendee->nominated,
