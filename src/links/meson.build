@@ -3,6 +3,7 @@ safeguard_sources += files(
   'safeguard-link-ages.c',
   'safeguard-link-concerns.c',
   'safeguard-link-decisions.c',
+  'safeguard-link-duties.c',
   'safeguard-link-endings.c',
   'safeguard-link-matters-arising.c',
   'safeguard-link-missing-fields.c',

@@ -42,6 +42,12 @@ safeguard_matter_fits (SafeguardEvent *event, SafeguardLinkedRecord *record)
 
 /* --- actions */
 
+gboolean
+safeguard_event_completes_action (SafeguardEvent *event)
+{
+  return safeguard_event_is_of_type (event, SAFEGUARD_PLAN_EVENT_COMPLETED);
+}
+
 /* An action in the target, at the time of the meeting. */
 typedef struct
 {
@@ -106,7 +112,7 @@ read_action (SafeguardLink *self, const char *reference, const SafeguardMoment *
         continue;
       if (safeguard_event_is_of_type (event, SAFEGUARD_PLAN_EVENT_AGREED))
         is_agreed = TRUE;
-      else if (safeguard_event_is_of_type (event, SAFEGUARD_PLAN_EVENT_COMPLETED))
+      else if (safeguard_event_completes_action (event))
         action = (Action){SAFEGUARD_PLAN_COMPLETED, entry, at->day};
       else if (safeguard_event_is_of_type (event, SAFEGUARD_PLAN_EVENT_DROPPED))
         action = (Action){SAFEGUARD_PLAN_DROPPED, entry, at->day};

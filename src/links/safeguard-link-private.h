@@ -3,6 +3,7 @@
 
 #include "safeguard-area-record-private.h"
 #include "safeguard-area-transfer-private.h"
+#include "safeguard-copy-id-private.h"
 #include "safeguard-result-private.h"
 
 /* A link passes entries from a source record to a target. */
@@ -51,8 +52,6 @@ SafeguardLinkedRecord *safeguard_linked_record_new (SafeguardAreaRecord *record)
 void safeguard_linked_record_free (SafeguardLinkedRecord *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardLinkedRecord, safeguard_linked_record_free)
 
-/* Whether an update made @id. */
-gboolean safeguard_event_id_is_copy (const char *id);
 /* Adds @value to the GPtrArray that @index has under @key, which it borrows. */
 void safeguard_link_index_add (GHashTable *index, const char *key, gpointer value);
 /* A copy with at most the first @n_events stored events. (transfer full) */
@@ -221,10 +220,19 @@ SafeguardResult *safeguard_link_withhold_endings (SafeguardLink *self, const GPt
 void safeguard_link_follow_changes (SafeguardLink *self, const SafeguardLinkedEntry *entry);
 void safeguard_link_add_progress (SafeguardLink *self, const SafeguardLinkedEntry *entry);
 
+/* --- safeguard-link-duties.c. The target is a partnership's record. */
+
+/* Whether @event, in a record of @kind, can show that a duty was done. */
+gboolean safeguard_event_may_complete_duty (SafeguardEvent *event, const SafeguardKind *kind);
+void safeguard_link_offer_duty (SafeguardLink *self,
+                                const SafeguardLinkedEntry *entry,
+                                GPtrArray *offers);
+
 /* --- safeguard-link-matters-arising.c */
 
 /* The id of the record that a matter arising is about, or NULL for any other event. */
 const char *safeguard_matter_get_record (SafeguardEvent *event);
+gboolean safeguard_event_completes_action (SafeguardEvent *event);
 /* Whether @record had started, and has the action if there is one. Its id is not checked. */
 gboolean safeguard_matter_fits (SafeguardEvent *event, SafeguardLinkedRecord *record);
 /* Returns the problem if the matter cannot be counted, and otherwise NULL. */

@@ -2,56 +2,7 @@
 /* Passes progress between a partnership's own records. A copy follows its source. */
 #include "safeguard-link-private.h"
 
-#include "safeguard-history-index-private.h"
-#include "safeguard-kind-partnership-private.h"
-#include "safeguard-process-subject-private.h"
-
-/* Until a partnership's record is opened, an earlier entry would make its duties start earlier. */
-static gboolean
-can_record_duty (SafeguardLinkedRecord *partnership, const char *duty, SafeguardDayNumber day)
-{
-  const GPtrArray *firsts
-      = safeguard_history_get_firsts (safeguard_area_record_peek_history (partnership->record));
-  gboolean has_begun = partnership->start != 0 && partnership->start <= day;
-  g_autoptr (SafeguardPolicy) policy
-      = safeguard_area_get_policy (partnership->record->area, day, NULL);
-  g_autoptr (SafeguardFields) fields
-      = policy != NULL ? safeguard_duties_describe (&(SafeguardContext){.policy = policy},
-                                                    SAFEGUARD_EVENT_DUTY_DONE, NULL)
-                       : NULL;
-  GPtrArray *duties = fields != NULL ? safeguard_fields_find (fields, "duty")->choices : NULL;
-
-  for (guint i = 0; i < firsts->len; i++)
-    has_begun |= safeguard_event_is_of_type (firsts->pdata[i], "opened");
-
-  return has_begun && duties != NULL
-         && g_ptr_array_find_with_equal_func (duties, duty, g_str_equal, NULL);
-}
-
-static void
-offer_duty (SafeguardLink *self,
-            const SafeguardLinkedEntry *entry,
-            SafeguardEvent *event,
-            GPtrArray *offers)
-{
-  const SafeguardNode *rule
-      = safeguard_link_rules_get ("duties", safeguard_event_get_event_type (event));
-  const char *duty = safeguard_node_say (rule, "duty");
-
-  if (duty == NULL || !can_record_duty (self->target, duty, safeguard_event_get_day_number (event))
-      || safeguard_linked_record_evaluate (self->source) == NULL
-      || g_strcmp0 (safeguard_stored_process_get_id (self->source->result),
-                    safeguard_node_say (rule, "process"))
-             != 0)
-    return;
-
-  SafeguardOffer *offer = safeguard_link_offer (self, entry, SAFEGUARD_EVENT_DUTY_DONE, offers);
-  g_autoptr (GPtrArray) done = safeguard_linked_record_list_about (self->target, offer->type, duty);
-
-  safeguard_json_add_text (offer->json, "duty", duty);
-  for (guint i = 0; i < done->len; i++)
-    offer->is_redundant |= safeguard_event_get_day_number (done->pdata[i]) == offer->at.day;
-}
+#include "safeguard-step-done-private.h"
 
 static gboolean
 is_restarted (SafeguardLinkedRecord *incident, SafeguardEvent *end)
@@ -112,8 +63,8 @@ make_offers (SafeguardLink *self, const SafeguardLinkedEntry *entry, GPtrArray *
 
   if (event == NULL)
     return NULL;
-  if (from == &safeguard_kind_process && to == &safeguard_kind_partnership)
-    offer_duty (self, entry, event, offers);
+  if (to == &safeguard_kind_partnership)
+    safeguard_link_offer_duty (self, entry, offers);
   else if (from == &safeguard_kind_incident && to == &safeguard_kind_fund)
     offer_end_of_review (self, entry, event, offers);
   safeguard_link_offer_action (self, entry, offers);

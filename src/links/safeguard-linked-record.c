@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Indexes a record's entries by where they were first made.
  *
- * A copy has the id RECORD~ENTRY~DIGEST~VERSION.COUNTER, and the first three parts are its origin.
- * Stored records depend on this layout. Ids outlast erasure, so the digest must never cover
- * content.
+ * safeguard-copy-id-private.h gives the layout of a copy's id. Ids outlast erasure, so its digest
+ * must never cover content.
  *
  * The digest covers the time when the entry was recorded, which changes if its record is rebuilt.
  * So an equal digest confirms that two entries are the same, but a different one proves nothing. */
@@ -16,8 +15,6 @@
 #include "safeguard-erasure-private.h"
 #include "safeguard-process-subject-private.h"
 
-#define DIGEST_LENGTH 8
-#define MAX_DIGITS 9
 /* This leaves room for the other parts in an id of 200 bytes. */
 #define MAX_NAME_BYTES 168
 
@@ -92,38 +89,6 @@ safeguard_linked_record_free (SafeguardLinkedRecord *self)
   g_free (self);
 }
 
-/* Returns what follows the number and @end, or NULL. */
-static const char *
-skip_number (const char *text, char end)
-{
-  gsize n = text != NULL ? strspn (text, "0123456789") : 0;
-
-  return n > 0 && n <= MAX_DIGITS && text[n] == end ? text + n + 1 : NULL;
-}
-
-/* Returns NULL unless an update made @id. (transfer full) */
-static char *
-read_origin (const char *id, guint *version)
-{
-  const char *end = strrchr (id, '~');
-
-  if (end == NULL || end - id <= DIGEST_LENGTH + 1 || end[-DIGEST_LENGTH - 1] != '~'
-      || strspn (end - DIGEST_LENGTH, "0123456789abcdef") != DIGEST_LENGTH
-      || skip_number (skip_number (end + 1, '.'), '\0') == NULL)
-    return NULL;
-  *version = (guint)g_ascii_strtoull (end + 1, NULL, 10);
-
-  return g_strndup (id, (gsize)(end - id));
-}
-
-gboolean
-safeguard_event_id_is_copy (const char *id)
-{
-  g_autofree char *origin = read_origin (id, &(guint){0});
-
-  return origin != NULL;
-}
-
 static char *
 make_origin (const SafeguardAreaRecord *record, SafeguardEvent *event)
 {
@@ -135,7 +100,8 @@ make_origin (const SafeguardAreaRecord *record, SafeguardEvent *event)
                                  ? g_compute_checksum_for_string (G_CHECKSUM_SHA256, name, -1)
                                  : NULL;
 
-  return g_strdup_printf ("%s~%.*s", shorter != NULL ? shorter : name, DIGEST_LENGTH, digest);
+  return g_strdup_printf ("%s~%.*s", shorter != NULL ? shorter : name, SAFEGUARD_COPY_DIGEST_LENGTH,
+                          digest);
 }
 
 static const char *
@@ -187,7 +153,7 @@ index_event (SafeguardLinkedRecord *self, guint position)
       = safeguard_event_peek_particular (event, is_erasure ? "erases" : SAFEGUARD_FIELD_CORRECTS);
   SafeguardLinkedEntry *entry = changes != NULL ? g_hash_table_lookup (self->by_id, changes) : NULL;
   guint version = 0;
-  g_autofree char *origin = read_origin (id, &version);
+  g_autofree char *origin = safeguard_copy_id_read_origin (id, &version);
 
   if (entry == NULL)
     {
@@ -198,7 +164,8 @@ index_event (SafeguardLinkedRecord *self, guint position)
           = entry->is_copy ? g_steal_pointer (&origin) : make_origin (self->record, event);
       entry->first_version = entry->version = version;
       entry->forms = g_ptr_array_new ();
-      entry->name = g_strndup (entry->origin, strlen (entry->origin) - DIGEST_LENGTH);
+      entry->name
+          = g_strndup (entry->origin, strlen (entry->origin) - SAFEGUARD_COPY_DIGEST_LENGTH);
       entry->earlier = g_hash_table_lookup (self->by_name, entry->name);
       g_hash_table_insert (self->by_name, entry->name, entry);
       g_hash_table_insert (self->by_origin, entry->origin, entry);

@@ -331,9 +331,7 @@ find_progress (Batch *self, SafeguardLinkedRecord *record)
       else if (kind == &safeguard_kind_fund
                && safeguard_event_is_of_type (event, SAFEGUARD_EVENT_REVIEW_STARTED))
         link_review (self, record, event);
-      else if (kind == &safeguard_kind_process
-               && safeguard_link_rules_get ("duties", safeguard_event_get_event_type (event))
-                      != NULL)
+      else if (safeguard_event_may_complete_duty (event, kind))
         add_progress (self,
                       choose_record (self->partnerships, record,
                                      safeguard_event_peek_moment (event)->day, NULL, NULL),

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "safeguard-moment-private.h"
 #include "safeguard-node-private.h"
 
 /* As safeguard_area_record_update_from(). @fields is a map, or NULL. (transfer full) */
@@ -20,7 +21,21 @@ void safeguard_records_update_all (const GPtrArray *records,
                                    const SafeguardMoment *until,
                                    SafeguardUpdateFaultFunc add_fault,
                                    gpointer data);
-/* Quick tests of stored records. If all of them fail, that function would change nothing. */
+
+/* A meeting that a business unit's table shows as held. */
+typedef struct
+{
+  const char *group; /* as the table names it */
+  SafeguardDayNumber day;
+} SafeguardHeldMeeting;
+
+/* Updates a copy of a partnership's @record from @meetings, as it would be from their records. */
+gboolean safeguard_partnership_add_held_meetings (SafeguardAreaRecord *record,
+                                                  const GArray *meetings,
+                                                  GError **error);
+
+/* Quick tests of stored records. If all of them fail, safeguard_records_update_all() would change
+ * nothing. */
 gboolean safeguard_bytes_may_have_links (GBytes *bytes);
 gboolean safeguard_record_may_have_links (SafeguardAreaRecord *record);
 gboolean safeguard_node_may_have_links (const SafeguardNode *node);

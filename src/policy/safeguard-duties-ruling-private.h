@@ -17,6 +17,8 @@ SafeguardDutiesRuling *safeguard_policy_assess_duties_since (SafeguardPolicy *se
 /* The rules of the listed duties that have no clock there, such as meetings, which have their own
  * records. Borrowed. */
 const GPtrArray *safeguard_duties_ruling_peek_untimed (SafeguardDutiesRuling *self);
+/* Whether the duty @id is that of a group to meet. */
+gboolean safeguard_policy_is_meeting (SafeguardPolicy *self, const char *id);
 /* One of the model's meetings uses the name that the partnership has given the group. Returns NULL
  * for any other duty. (transfer full) */
 char *safeguard_policy_name_meeting (SafeguardPolicy *self, const SafeguardTimescaleRule *rule);

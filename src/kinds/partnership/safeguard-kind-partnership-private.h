@@ -21,6 +21,10 @@ SafeguardFields *safeguard_duties_describe_new_date (const SafeguardContext *con
                                                      GError **error);
 /* Call this once the duties are on the checklist. */
 void safeguard_duties_use_new_dates (SafeguardPlan *plan);
+/* The id of the duty whose current round is @item, or NULL for any other item. */
+const char *safeguard_duty_item_get_id (SafeguardChecklistItem *item);
+/* Such as "Overdue". */
+const char *safeguard_duty_item_describe_state (const SafeguardItemParts *item);
 SafeguardListing *safeguard_duties_make_table (SafeguardResult *result);
 
 /* --- the events under `governance.events` */

@@ -3,9 +3,13 @@
 #include "safeguard-kind-partnership-private.h"
 
 #include "safeguard-clock-private.h"
+#include "safeguard-copy-id-private.h"
 #include "safeguard-duties-ruling-private.h"
 #include "safeguard-new-date-private.h"
 #include "safeguard-policy-processes-private.h"
+
+/* A meeting that is held up to this many days before an agreed date is the one that was agreed. */
+#define MAX_DAYS_EARLY 14
 
 static gboolean
 recurs (const SafeguardTimescaleRule *rule)
@@ -71,11 +75,101 @@ use_new_date (SafeguardPlan *plan, SafeguardChecklistItem *item, const Safeguard
   safeguard_new_date_summarise (date, plan, item);
 }
 
+/* --- meetings that other records show as held */
+
+/* The set of dates on which they show that the group with the duty @id met. (transfer full) */
+static GHashTable *
+list_held_elsewhere (SafeguardResult *result, const char *id)
+{
+  const GPtrArray *events = safeguard_history_get_events (result->context.history);
+  gboolean is_meeting = safeguard_policy_is_meeting (result->context.policy, id);
+  GHashTable *days = g_hash_table_new (NULL, NULL);
+
+  for (guint i = 0; is_meeting && i < events->len; i++)
+    if (g_strcmp0 (safeguard_event_peek_particular (events->pdata[i], "duty"), id) == 0
+        && safeguard_event_id_is_copy (safeguard_event_get_id (events->pdata[i])))
+      g_hash_table_add (days, GUINT_TO_POINTER (safeguard_event_get_day_number (events->pdata[i])));
+
+  return days;
+}
+
+/* The next date is often agreed at a meeting, which is then not the one that it is for. */
+static gboolean
+is_agreed_meeting (const SafeguardNewDate *date, SafeguardDayNumber held)
+{
+  return held >= date->agreed
+         || (held > safeguard_event_get_day_number (date->event)
+             && held + MAX_DAYS_EARLY >= date->agreed);
+}
+
+/* The latest date that was agreed after the record's own last entry for the duty, unless that
+ * meeting has been held. Whoever agreed it could not see the meetings in @held, so it may name any
+ * of the @rounds. (transfer full) */
+static SafeguardNewDate *
+find_date_still_to_keep (SafeguardResult *result,
+                         const SafeguardItemParts *item,
+                         const SafeguardMovableStep *rounds,
+                         guint n_rounds,
+                         GHashTable *held)
+{
+  g_autoptr (SafeguardNewDate) latest = NULL;
+  SafeguardDayNumber began = 0, last_held = 0;
+
+  for (guint i = 0; i < n_rounds; i++)
+    if (g_hash_table_contains (held, GUINT_TO_POINTER (rounds[i].ended)))
+      last_held = MAX (last_held, rounds[i].ended);
+    else
+      began = MAX (began, rounds[i].ended);
+  for (guint i = 0; i < n_rounds; i++)
+    {
+      const SafeguardMovableStep round = {rounds[i].id, rounds[i].alias, .began = began};
+      g_autoptr (SafeguardNewDate) date = safeguard_new_date_find (result, &round, item, FALSE);
+
+      if (date == NULL
+          || (latest != NULL
+              && safeguard_event_get_day_number (date->event)
+                     <= safeguard_event_get_day_number (latest->event)))
+        continue;
+      g_clear_pointer (&latest, safeguard_new_date_free);
+      latest = g_steal_pointer (&date);
+    }
+
+  return latest != NULL && !is_agreed_meeting (latest, last_held) ? g_steal_pointer (&latest)
+                                                                  : NULL;
+}
+
+/* An earlier meeting must not end a date that was agreed for a later one. */
+static void
+keep_agreed_meeting (SafeguardPlan *plan,
+                     SafeguardChecklistItem *item,
+                     SafeguardMovableStep *rounds,
+                     guint n_rounds,
+                     GHashTable *held)
+{
+  SafeguardItemParts parts = *safeguard_checklist_item_peek_parts (item);
+  g_autoptr (SafeguardNewDate) date
+      = find_date_still_to_keep (plan->result, &parts, rounds, n_rounds, held);
+
+  /* No entry is reported for naming the wrong round. */
+  for (guint i = 0; i < n_rounds; i++)
+    rounds[i].began = rounds[i].ended = 0;
+  if (date == NULL)
+    return;
+  parts.state = SAFEGUARD_ITEM_STATE_DUE;
+  parts.is_forecast = FALSE;
+  if (safeguard_new_date_apply (date, &parts))
+    safeguard_checklist_item_set_parts (item, &parts);
+  safeguard_new_date_summarise (date, plan, item);
+}
+
+/* --- every duty */
+
 void
 safeguard_duties_use_new_dates (SafeguardPlan *plan)
 {
   g_autoptr (GArray) rounds = g_array_new (FALSE, FALSE, sizeof (SafeguardMovableStep));
   SafeguardMovableStep round = {0};
+  guint first = 0; /* of the rounds of this duty */
 
   for (guint i = 0; i < plan->items->len; i++)
     {
@@ -88,10 +182,21 @@ safeguard_duties_use_new_dates (SafeguardPlan *plan)
 
       SafeguardDayNumber began = g_strcmp0 (round.alias, item->subject) == 0 ? round.ended : 0;
 
+      if (g_strcmp0 (round.alias, item->subject) != 0)
+        first = rounds->len;
       round = (SafeguardMovableStep){item->id, item->subject, .began = began, .ended = item->done};
       g_array_append_val (rounds, round);
-      if (safeguard_item_parts_is_open (item) || item->state == SAFEGUARD_ITEM_STATE_LATER)
+      if (!safeguard_item_parts_is_open (item) && item->state != SAFEGUARD_ITEM_STATE_LATER)
+        continue;
+
+      g_autoptr (GHashTable) held = list_held_elsewhere (plan->result, item->subject);
+
+      if (g_hash_table_size (held) == 0)
         use_new_date (plan, plan->items->pdata[i], &round);
+      else
+        keep_agreed_meeting (plan, plan->items->pdata[i],
+                             &g_array_index (rounds, SafeguardMovableStep, first),
+                             rounds->len - first, held);
     }
   safeguard_new_dates_warn (plan, (gconstpointer)rounds->data, rounds->len);
 }
