@@ -127,17 +127,16 @@ add_notes (SafeguardYearlyReport *report,
           report, "These requirements have not been checked against the %.4s guidance.", from));
 }
 
-/* The first day after the year on which one of its duties falls, unless that day is assumed. */
+/* The first date after the year on which one of its duties falls. @clock may be NULL. */
 static void
-find_due (SafeguardYearlyReport *report, const GArray *owed, const SafeguardTimescaleRule *clock)
+find_due (SafeguardYearlyReport *report,
+          const SafeguardYearAsked *after,
+          const SafeguardTimescaleRule *clock)
 {
-  for (guint i = 0; clock != NULL && i < owed->len; i++)
-    {
-      const SafeguardYearOwed *one = &g_array_index (owed, SafeguardYearOwed, i);
+  SafeguardDayNumber due = clock != NULL ? safeguard_year_find_duty_date (after, clock->id) : 0;
 
-      if (g_strcmp0 (one->what, clock->name) == 0 && (report->due == 0 || one->due < report->due))
-        report->due = one->due;
-    }
+  if (due != 0 && (report->due == 0 || due < report->due))
+    report->due = due;
 }
 
 void
@@ -161,9 +160,7 @@ safeguard_report_add_asked (const SafeguardReportMaking *self)
     }
 
   const SafeguardAssuranceRules *rules = safeguard_governance_peek_assurance (governance);
-  g_autoptr (GArray) owed = g_array_new (FALSE, FALSE, sizeof (SafeguardYearOwed));
 
-  safeguard_year_add_due_duties (&after, owed);
   for (guint i = 0; rules != NULL && i < G_N_ELEMENTS (ids); i++)
     {
       SafeguardProvision *provision = safeguard_provisions_find (rules, "reports", ids[i], NULL);
@@ -179,6 +176,6 @@ safeguard_report_add_asked (const SafeguardReportMaking *self)
           add_topic (self->report, rules, provision, *contents);
       add_notes (self->report, safeguard_policy_peek_layers (policy), provision);
       if (clock != NULL)
-        find_due (self->report, owed, safeguard_timescales_find (rules->timescales, clock, NULL));
+        find_due (self->report, &after, safeguard_timescales_find (rules->timescales, clock, NULL));
     }
 }
