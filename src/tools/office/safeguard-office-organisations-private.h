@@ -13,3 +13,5 @@ const char *safeguard_office_name_organisation (SafeguardOffice *self,
                                                 const SafeguardOrganisation *who,
                                                 const char *file);
 void safeguard_office_free_organisations (SafeguardOffice *self);
+/* Removes the partnership itself from the registers. Call it once its name has been read. */
+void safeguard_office_leave_out_staff (SafeguardOffice *self);

@@ -389,6 +389,7 @@ safeguard_office_read_stored_records (SafeguardOffice *self,
     safeguard_office_learn_members (self, other->record);
   safeguard_office_add_stored_meetings (self, meetings);
   safeguard_office_add_stored_funds (self, funds);
+  safeguard_office_pass_on_meetings (self, others);
   count_others (self, others);
   safeguard_office_excuse_new_members (self);
   if (!had_groups && self->records->groups->len > 0)

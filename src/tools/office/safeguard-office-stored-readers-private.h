@@ -27,6 +27,8 @@ const char *safeguard_office_name_stored_agency (SafeguardOffice *self,
 const char *safeguard_office_name_typed_agency (SafeguardOffice *self, const char *text);
 /* @loaded are SafeguardLoadedRecord. Call these after the sheets are read. */
 void safeguard_office_add_stored_meetings (SafeguardOffice *self, const GArray *loaded);
+/* Tells each partnership's record in @loaded of the meetings that only the sheets have. */
+void safeguard_office_pass_on_meetings (SafeguardOffice *self, const GArray *loaded);
 void safeguard_office_add_stored_funds (SafeguardOffice *self, const GArray *loaded);
 /* Lists a record among those that count. @result is any result of it, and @group may be NULL. */
 void safeguard_office_count_stored (SafeguardOffice *self,

@@ -213,26 +213,37 @@ write_attendance (Writer *self)
   end (self);
 }
 
+/* Adds every column but the first, which has the row's label. */
+static void
+add_whole_row (Writer *self, const char *name, guint row)
+{
+  begin (self, name);
+  for (guint i = 1; i < self->listing->columns->len; i++)
+    {
+      const char *id = g_array_index (self->listing->columns, SafeguardListingColumn, i).id;
+
+      add_cell (self, id, row, id);
+    }
+  end (self);
+}
+
 static void
 write_actions (Writer *self)
 {
-  static const char flow[] = "open_at_the_start raised done no_longer_needed open_at_the_end "
-                             "late_at_the_end done_in_time done_with_a_due_day";
-
   use (self, "actions_by_source");
   begin (self, "actions_by_source");
   for (guint row = 0; row <= self->n_rows; row++)
-    add_row (self, safeguard_year_key_or_total (row < self->n_rows ? get_key (self, row) : NULL),
-             row, flow);
+    add_whole_row (
+        self, safeguard_year_key_or_total (row < self->n_rows ? get_key (self, row) : NULL), row);
   end (self);
   use (self, "actions_by_priority");
   begin (self, "actions_by_priority");
   for (guint row = 0; row < self->n_rows; row++)
-    add_row (self,
-             says (self->listing, row, "priority", SAFEGUARD_REPORT_NO_PRIORITY)
-                 ? "no priority"
-                 : get_key (self, row),
-             row, flow);
+    add_whole_row (self,
+                   says (self->listing, row, "priority", SAFEGUARD_REPORT_NO_PRIORITY)
+                       ? "no priority"
+                       : get_key (self, row),
+                   row);
   end (self);
 }
 

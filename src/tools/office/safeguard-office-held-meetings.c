@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Passes the meetings in a business unit's sheets to its partnership's record. */
+#include "safeguard-office-stored-readers-private.h"
+
+#include "safeguard-error-parts-private.h"
+#include "safeguard-update-private.h"
+
+void
+safeguard_office_pass_on_meetings (SafeguardOffice *self, const GArray *loaded)
+{
+  g_autoptr (GArray) held = g_array_new (FALSE, FALSE, sizeof (SafeguardHeldMeeting));
+
+  /* A list of dates may be only a plan, so it cannot end a task. A register shows who came. */
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, self->records->meetings)
+    if (meeting->record == NULL && meeting->group != NULL && !meeting->is_cancelled
+        && meeting->day > SAFEGUARD_SOME_DAY && meeting->seats->len > 0)
+      g_array_append_vals (held, &(SafeguardHeldMeeting){meeting->group, meeting->day}, 1);
+  SAFEGUARD_OFFICE_FOREACH (SafeguardLoadedRecord, one, loaded)
+    {
+      g_autoptr (GError) error = NULL;
+
+      if (g_str_equal (safeguard_area_record_get_kind (one->record), "partnership")
+          && !safeguard_partnership_add_held_meetings (one->record, held, &error))
+        safeguard_office_remark (
+            self, SAFEGUARD_YEAR_REMARK_FAULT, (SafeguardCellPlace){one->file},
+            "the meetings in the sheets are not all counted in its duties (%s)",
+            safeguard_error_remove_tags (error));
+    }
+}

@@ -1,0 +1,133 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""A group's meetings count once, in a list, the year and the partnership's record."""
+import pathlib
+import tempfile
+import unittest
+
+import safeguard
+
+DUTY = 'executive-meeting'
+NAME = 'Meeting of the executive'
+
+
+def open_area(meets=None):
+    with tempfile.TemporaryDirectory() as folder:
+        path = pathlib.Path(folder, 'own.yaml')
+        path.write_text('safeguard-pack: 1\nid: own\noverlays: rutland\nin-force: {from: 2025-04-01}\n'
+                        f'governance: {{bodies: {{executive: {{meets: {meets}}}}}}}\n')
+        return safeguard.Area.open('rutland', now='2026-06-01', packs=[path] if meets else [])
+
+
+AREAS = {meets: open_area(meets) for meets in (None, 'quarterly', 'twice a year', 'every 2 months')}
+
+
+def meet(area, day, body='executive'):
+    record = area.create('meeting', f'{body}-{day}')
+    record.add('opened', at=day, body=body)
+    for agency in 'local-authority', 'health', 'police':
+        record.add('attended', person=f'Member for {agency}', agency=agency)
+    return record
+
+
+def partnership(area, agreed_on=None, due=None, step=DUTY):
+    record = area.create('partnership', 'P1')
+    record.add('opened', at='2025-04-01')
+    if agreed_on:
+        record.add('redated', at=agreed_on, step=step, due=due, reason='Agreed by the partners')
+    return record
+
+
+def year_rows(area, records, on):
+    return [(str(row['due']), row['note']) for row in area.year(records).table('duties', on=on) if row['duty'] == NAME]
+
+
+def overdue(area, records, on):
+    """The due dates of the overdue meetings, on which the list and the year must agree."""
+    listed = [str(row['due']) for row in area.list_due(records, at=on)
+              if row['state'] == 'overdue' and 'executive' in row['name'] and row['record'] == 'P1']
+    assert listed == [due for due, note in year_rows(area, records, on) if note == 'Overdue'], listed
+    return listed
+
+
+class AgreedDates(unittest.TestCase):
+    def test_the_meeting_that_was_agreed(self):
+        for meets, area in AREAS.items():
+            for held, expected in (('2025-05-13', []), ('2025-05-20', []), ('2025-04-29', []),
+                                   ('2025-04-28', ['2025-05-13']), ('2025-06-02', ['2025-05-13'])):
+                records = [partnership(area, '2025-04-02', '2025-05-13'), meet(area, held)]
+                self.assertEqual(overdue(area, records, '2025-06-01'), expected, (meets, held))
+
+    def test_a_date_for_a_later_meeting_is_kept(self):
+        for meets, area in AREAS.items():
+            for agreed_on, step, due in (('2025-04-02', DUTY, '2025-09-09'), ('2025-05-13', DUTY, '2025-06-20'),
+                                         ('2025-05-14', DUTY + '/1', '2025-09-09')):
+                with self.subTest((meets, agreed_on)):
+                    records = [partnership(area, agreed_on, due, step), meet(area, '2025-05-13')]
+                    self.assertEqual(year_rows(area, records, '2025-06-01'), [(due, 'Due')])
+                    self.assertEqual(overdue(area, records, '2025-10-02'), [due])
+                    self.assertNotIn(due, overdue(area, [*records, meet(area, due)], '2025-10-02'))
+
+    def test_only_a_meeting_that_the_group_held_counts(self):
+        area = AREAS[None]
+        planned, cancelled = area.create('meeting', 'M1'), area.create('meeting', 'M2')
+        for record in planned, cancelled:
+            record.add('planned', at='2025-04-02', body='executive', date='2025-05-13')
+        cancelled.add('cancelled', at='2025-05-12')
+        for other in planned, cancelled, meet(area, '2025-05-13', 'quality-assurance'):
+            records = [partnership(area, '2025-04-02', '2025-05-13'), other]
+            self.assertEqual(overdue(area, records, '2025-06-01'), ['2025-05-13'], other.id)
+
+    def test_a_register_counts_too(self):
+        area = AREAS[None]
+        for held, expected in ('13/05/2025', []), ('10/04/2025', ['2025-05-13']):
+            register = f'Group,Meeting date,Agency,Attended\nExecutive,{held},Police,Present\n'.encode()
+            rows = year_rows(area, [partnership(area, '2025-04-02', '2025-05-13'), register], '2025-06-01')
+            self.assertEqual(([due for due, note in rows if note == 'Overdue'], len(rows)), (expected, 1))
+
+    def test_an_update_is_stored_once_and_follows_its_meeting(self):
+        area = AREAS[None]
+        record, meeting = partnership(area, '2025-04-02', '2025-05-13'), meet(area, '2025-05-13')
+        self.assertEqual([len(record.update_from(meeting).rows) for _ in range(2)], [1, 0])
+        self.assertEqual(overdue(area, [record], '2025-06-01'), [])
+        meeting.correct('e1', 'Mistyped', at='2025-04-10')
+        self.assertEqual(overdue(area, [record, meeting], '2025-06-01'), ['2025-05-13'])
+
+
+class Year(unittest.TestCase):
+    def test_each_duty_is_listed_once(self):
+        for meets, area in AREAS.items():
+            meeting = meet(area, '2025-05-13')
+            alone = [row['duty'] for row in area.year([meeting]).table('duties', on='2025-06-01')]
+            both = [row['duty'] for row in area.year([meeting, partnership(area)]).table('duties', on='2025-06-01')]
+            self.assertIn(NAME, both)
+            self.assertEqual(sorted(both), sorted({*alone, *both}), meets)
+
+    def test_a_record_with_no_dates_changes_nothing(self):
+        """The missed dates come before the next one."""
+        for meets, expected in (('quarterly', ['2025-09-30', '2025-12-31']), ('twice a year', ['2026-03-31']),
+                                ('every 2 months', ['2025-07-13', '2025-09-13', '2025-11-13'])):
+            area = AREAS[meets]
+            for others in [], [partnership(area)]:
+                records = [meet(area, '2025-05-13'), *others]
+                self.assertEqual([due for due, _ in year_rows(area, records, '2025-10-02')], expected, meets)
+                self.assertEqual(overdue(area, records, '2025-10-02'), [])
+
+    def test_a_meeting_in_both_records_counts_once(self):
+        area = AREAS['twice a year']
+        record = partnership(area)
+        record.add('duty-done', at='2025-05-13', duty=DUTY)
+        records = [record, meet(area, '2025-05-13')]
+        self.assertEqual(year_rows(area, records, '2025-12-01'), [('2026-03-31', 'Due')])
+        self.assertEqual(year_rows(area, [*records, meet(area, '2025-11-11')], '2025-12-01'), [('2027-03-31', 'Later')])
+
+    def test_the_report_keeps_its_due_date(self):
+        area = AREAS[None]
+        done = partnership(area)
+        done.add('duty-done', at='2026-05-01', duty='yearly-report')
+        for others in [], [partnership(area)], [done]:
+            answer = area.report([meet(area, '2025-05-13'), *others], year='2025-26').answer
+            self.assertEqual(str(answer['due']), '2026-09-30')
+
+
+if __name__ == '__main__':
+    unittest.main()
