@@ -393,12 +393,15 @@ safeguard_moment_parse (const char *text,
   *out = SAFEGUARD_MOMENT_NONE;
   if (read_iso_day (text, &year, &day)
       && (text[10] == '\0' || text[10] == 'T'
-          || (text[10] == ' ' && safeguard_time_of_day_parse (text + 11, &written.time))))
+          || (text[10] == ' '
+              && safeguard_time_of_day_parse (text + 11, SAFEGUARD_TIME_AFTER_ISO_DATE,
+                                              &written.time))))
     {
       if (!check_year (year, text, place, error))
         return FALSE;
       written.has_time = text[10] != '\0';
-      if (text[10] == 'T' && !safeguard_time_of_day_parse (text + 11, &written.time))
+      if (text[10] == 'T'
+          && !safeguard_time_of_day_parse (text + 11, SAFEGUARD_TIME_AFTER_T, &written.time))
         return refuse (SAFEGUARD_ERROR_IMPOSSIBLE_TIME, text, place, error);
     }
   else if (read_iso_day (text, &year, &day) && g_ascii_isalpha (text[10]))

@@ -20,6 +20,7 @@ safeguard_mapped_extract_settle_hidden (const SafeguardMappedExtract *self, Safe
   g_clear_object (&row->issue);
   *row = (SafeguardMappedRow){.row = row->row,
                               .day = row->day,
+                              .written_day = row->written_day,
                               .written = row->written,
                               .pence = row->pence,
                               .money = row->money,

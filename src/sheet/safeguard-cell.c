@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cell-private.h"
 
+#include "safeguard-cell-time-private.h"
+
 #include <string.h>
 
 /* --- texts */
@@ -323,71 +325,6 @@ read_date (const char *text, gsize length, gboolean month_first, SafeguardDayNum
   return safeguard_day_number_parse (written, NULL, out, NULL);
 }
 
-/* The start of any time after a date, or otherwise @length. */
-static gsize
-find_time (const char *text, gsize length)
-{
-  for (gsize i = 6; i < length; i++)
-    {
-      gsize n = count_digits (text + i, length - i);
-
-      /* SAS writes 11SEP2023:00:00:00. */
-      if (strchr (" T:", text[i - 1]) == NULL || n == 0 || n > 2 || i + n >= length)
-        continue;
-      if (i + n + 2 == length && strchr ("AaPp", text[i + n]) != NULL
-          && g_ascii_tolower (text[i + n + 1]) == 'm')
-        return i;
-      /* Oracle writes 12.00.00. */
-      if (text[i + n] == ':'
-          || (text[i + n] == '.' && count_digits (text + i + n + 1, length - i - n - 1) == 2))
-        return i;
-    }
-
-  return length;
-}
-
-/* Seconds from the midnight with which the day begins in UTC. FALSE if the time has no offset. */
-static gboolean
-read_offset_time (const char *text, gsize length, gint64 *seconds)
-{
-  static const char *const zones[] = {"Z", "UTC", "GMT"};
-  gsize end = strcspn (text, "+-ZUG"), digits;
-  guint parts[3] = {0, 0, 0}, offset[2] = {0, 0};
-  gint64 sign = 1;
-
-  end = MIN (end, length);
-  if (end == length)
-    return FALSE;
-  for (gsize at = 0, i = 0; i < 3 && at < end && g_ascii_isdigit (text[at]); i++)
-    {
-      parts[i] = (guint)g_ascii_strtoull (text + at, NULL, 10);
-      at += count_digits (text + at, end - at);
-      at += at < end && text[at] == ':' ? 1 : 0;
-    }
-  for (gsize at = 1; at < end; at++)
-    if (g_ascii_toupper (text[at]) == 'M' && parts[0] <= 12)
-      parts[0] = parts[0] % 12 + (g_ascii_toupper (text[at - 1]) == 'P' ? 12 : 0);
-  for (guint i = 0; i < G_N_ELEMENTS (zones); i++)
-    if (strlen (zones[i]) == length - end && memcmp (text + end, zones[i], length - end) == 0)
-      sign = 0;
-  if (sign != 0)
-    {
-      sign = text[end] == '-' ? -1 : text[end] == '+' ? 1 : 0;
-      digits = count_digits (text + end + 1, length - end - 1);
-      if (sign == 0 || (digits != 2 && digits != 4))
-        return FALSE;
-      offset[0] = (guint)(text[end + 1] - '0') * 10 + (guint)(text[end + 2] - '0');
-      if (digits == 4)
-        offset[1] = (guint)(text[end + 3] - '0') * 10 + (guint)(text[end + 4] - '0');
-      else if (end + 6 == length && count_digits (text + end + 4, 2) == 2)
-        offset[1] = (guint)(text[end + 4] - '0') * 10 + (guint)(text[end + 5] - '0');
-    }
-  *seconds = (gint64)parts[0] * 3600 + (gint64)parts[1] * 60 + parts[2]
-             - sign * ((gint64)offset[0] * 3600 + (gint64)offset[1] * 60);
-
-  return parts[0] < 24 && parts[1] < 60 && parts[2] < 60;
-}
-
 /* "00:00:00.000", "12:00:00 AM", "12.00.00.000000 AM", "23:00:00Z" */
 static gboolean
 is_time (const char *text, gsize length)
@@ -416,9 +353,7 @@ measure_day_of_zone (const char *text, gsize length)
 static gboolean
 read_day_and_time (const char *text, gsize length, gboolean month_first, SafeguardDayNumber *out)
 {
-  gsize time = find_time (text, length), end = time;
-  SafeguardDayNumber epoch = 0;
-  gint64 seconds;
+  gsize time = safeguard_cell_find_time (text, length), end = time;
 
   while (end > 0 && end < length && strchr (" T,:", text[end - 1]) != NULL)
     end--;
@@ -426,12 +361,8 @@ read_day_and_time (const char *text, gsize length, gboolean month_first, Safegua
     return FALSE;
   if (!read_date (text, measure_day_of_zone (text, end), month_first, out))
     return FALSE;
-  if (time < length && read_offset_time (text + time, length - time, &seconds))
-    {
-      safeguard_day_number_from_ymd (1970, 1, 1, &epoch);
-      seconds += ((gint64)*out - epoch) * 86400;
-      *out = safeguard_moment_from_instant (seconds * G_USEC_PER_SEC).day;
-    }
+  if (time < length)
+    *out = safeguard_cell_apply_zone (text, length, *out);
 
   return TRUE;
 }
@@ -478,7 +409,7 @@ safeguard_cell_read_day (const char *text,
   length = measure_without_london (text, length);
 
   return read_day_and_time (text, length, month_first, out)
-         || read_year_last (text, length, find_time (text, length), out);
+         || read_year_last (text, length, safeguard_cell_find_time (text, length), out);
 }
 
 gboolean

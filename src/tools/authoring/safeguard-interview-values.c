@@ -307,7 +307,7 @@ read_time (const char *said)
       const char *at = tries[i], *fault = NULL;
       SafeguardTimeOfDay time;
 
-      if (safeguard_time_of_day_read (&at, TRUE, &time, &fault) && *at == '\0')
+      if (safeguard_time_of_day_read (&at, TRUE, &time, &fault) && *at == '\0' && !time.has_end)
         return (int)(time.hour * 60 + time.minute);
     }
 
