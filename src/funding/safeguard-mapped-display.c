@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Handles the rows that a workbook shows differently from their values: hidden rows, and codes with
- * leading zeros. */
+/* Handles the rows that a workbook shows differently from their values: hidden rows, codes with
+ * extra zeros, and amounts in another unit. */
 #include "safeguard-mapped-private.h"
 
 #include "safeguard-hint-private.h"
 #include "safeguard-issue-remedy-private.h"
+
+#include <string.h>
 
 void
 safeguard_mapped_extract_settle_hidden (const SafeguardMappedExtract *self, SafeguardMappedRow *row)
@@ -29,7 +31,7 @@ safeguard_mapped_extract_settle_hidden (const SafeguardMappedExtract *self, Safe
 }
 
 /* The fields of @row as they are shown, which are kept in @texts. Returns NULL if no column of the
- * mapping shows leading zeros. (transfer container) */
+ * mapping shows extra zeros. (transfer container) */
 static const char **
 pad_fields (const SafeguardMappedExtract *self, const SafeguardExtractRow *row, GPtrArray *texts)
 {
@@ -38,8 +40,9 @@ pad_fields (const SafeguardMappedExtract *self, const SafeguardExtractRow *row, 
   for (guint i = 0; i < self->columns.mapping->columns->len; i++)
     {
       guint place = self->columns.places[i];
-      char *padded = safeguard_sheet_display_dup_padded (self->sheet.display, row->line, place + 1,
-                                                         safeguard_extract_field (row, place));
+      char *padded = safeguard_number_style_dup_padded (
+          safeguard_sheet_display_get_style (self->sheet.display, row->line, place + 1),
+          safeguard_extract_field (row, place));
 
       if (padded == NULL)
         continue;
@@ -93,6 +96,30 @@ safeguard_mapped_extract_find_padded_rule (const SafeguardMappedExtract *self,
   return 0;
 }
 
+SafeguardMoneyUnit
+safeguard_mapped_extract_find_unit (const SafeguardMappedExtract *self, int column)
+{
+  const SafeguardExtractRow *names = self->columns.names;
+
+  if (names == NULL || column < 0)
+    return SAFEGUARD_UNIT_POUNDS;
+
+  SafeguardMoneyUnit unit
+      = safeguard_money_unit_read (safeguard_mapped_columns_get (&self->columns, names, column));
+
+  for (guint i = 0;
+       unit == SAFEGUARD_UNIT_POUNDS && safeguard_extract_get_row (self->extract, i) != names; i++)
+    {
+      const SafeguardExtractRow *title = safeguard_extract_get_row (self->extract, i);
+
+      /* A title has words, unlike a code such as "A000". */
+      if (title->n_held > 0 && strpbrk (title->held[0], " £") != NULL)
+        unit = safeguard_money_unit_read (title->held[0]);
+    }
+
+  return unit;
+}
+
 void
 safeguard_mapped_extract_explain_display (SafeguardMappedExtract *self)
 {
@@ -108,10 +135,11 @@ safeguard_mapped_extract_explain_display (SafeguardMappedExtract *self)
       guint rule = safeguard_mapped_extract_find_padded_rule (self, row);
 
       if (rule > 0)
-        g_string_append_printf (remedy,
-                                " Rule %u would match, but the leading zeros of the code are only "
-                                "the cell's format. Add the code to that rule without its zeros.",
-                                rule);
+        g_string_append_printf (
+            remedy,
+            " Rule %u would match, but the code's leading or trailing zeros are only "
+            "the cell's format. Add the code to that rule without those zeros.",
+            rule);
       if (row->is_hidden && self->columns.mapping->hidden == SAFEGUARD_HIDDEN_NOT_SAID)
         g_string_append (remedy, " The row is hidden in the workbook. To skip hidden rows, put "
                                  "'hidden: leave-out' in the mapping.");

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Recognises a total in the last row of an extract. */
+/* Leaves out a total in the last row of an extract, and marks other totals and balances. */
 #include "safeguard-mapped-private.h"
 
+#include "safeguard-money-rows-private.h"
 #include "safeguard-outlook-private.h"
 
 #include <string.h>
@@ -181,66 +182,95 @@ settle_undated (SafeguardMappedExtract *self, guint position)
         "then delete it.");
 }
 
-/* Whether each amount in the row at @position has fewer than two others above it in its column. */
-static gboolean
-has_too_few_above (const SafeguardMappedExtract *self, guint position)
+/* The position of the last row, or 0. A footer that a rule leaves out does not count. */
+static guint
+find_last_row (const SafeguardMappedExtract *self)
 {
-  const SafeguardFundMapping *mapping = self->columns.mapping;
-  const int amounts[] = {mapping->amount, mapping->debit, mapping->credit};
-  const SafeguardMappedRow *rows = &g_array_index (self->rows, SafeguardMappedRow, 0);
-
-  for (guint i = 0; i < G_N_ELEMENTS (amounts); i++)
+  for (guint i = self->rows->len; i-- > 1;)
     {
-      guint n_above = 0;
+      const SafeguardMappedRow *row = &g_array_index (self->rows, SafeguardMappedRow, i);
+      gboolean is_footer = row->issue == NULL && row->rule == NULL && row->day == 0;
 
-      if (amounts[i] < 0 || read_amount (&self->columns, rows[position].row, amounts[i]) == 0)
-        continue;
-      for (guint j = 0; j < position && n_above < 2; j++)
-        n_above += read_amount (&self->columns, rows[j].row, amounts[i]) != 0;
-      if (n_above == 2)
-        return FALSE;
+      if (!is_footer && !row->is_hidden_out)
+        return i;
     }
 
-  return TRUE;
+  return 0;
 }
 
-static gboolean
-may_be_dated_total (const SafeguardMappedExtract *self, guint position)
+/* --- rows that are imported */
+
+static SafeguardMoneyRow
+describe_row (const SafeguardMappedColumns *columns, const SafeguardMappedRow *row)
 {
-  const SafeguardMappedRow *row = &g_array_index (self->rows, SafeguardMappedRow, position);
-  int column = safeguard_fund_mapping_find_column (self->columns.mapping, "code");
-  const char *code
-      = column >= 0 ? safeguard_mapped_columns_get (&self->columns, row->row, column) : "";
-  g_autofree char *folded = safeguard_text_fold (code);
+  SafeguardMappedRow read = *row;
+  SafeguardMoneyRow described
+      = {.day = row->day, .lacks_day = row->day == 0, .is_hidden = row->is_hidden};
 
-  if (*folded != '\0' && !is_label (folded))
-    return FALSE;
-  /* No row of a bank statement has a code, and it can have two equal payments or receipts. */
-  if (column < 0 && has_too_few_above (self, position))
-    return FALSE;
+  /* A total may include the rows that a rule leaves out. */
+  if (row->day == 0 && !safeguard_mapped_row_read_amount (&read, columns, row->row, NULL))
+    return described;
+  *(read.money == SAFEGUARD_MONEY_IN ? &described.in : &described.out) = read.pence;
+  described.has_side = columns->direction < 0;
+  /* The description need not be one of the mapping's columns. */
+  for (guint i = 0; read.pence != 0 && i < row->row->n_held; i++)
+    {
+      SafeguardMoneyLabel label = safeguard_money_label_read (row->row->held[i]);
 
-  return compare (self, (Above){position, FALSE}).is_equal
-         || compare (self, (Above){position, TRUE}).is_equal;
+      described.label = MAX (described.label, label);
+    }
+
+  return described;
+}
+
+static void
+mark_rows (SafeguardMappedExtract *self, guint last)
+{
+  SafeguardMappedRow *rows = &g_array_index (self->rows, SafeguardMappedRow, 0);
+  guint n = self->rows->len;
+  g_autofree SafeguardMoneyRow *described = g_new (SafeguardMoneyRow, n);
+  g_autoptr (GPtrArray) by_date = g_ptr_array_sized_new (n);
+  int code = safeguard_fund_mapping_find_column (self->columns.mapping, "code");
+  gboolean is_newest_first = rows[0].day > rows[last].day && rows[last].day != 0;
+
+  for (guint i = 0; i < n; i++)
+    described[i] = describe_row (&self->columns, rows + i);
+  if (described[last].label == SAFEGUARD_LABEL_ORDINARY && rows[last].pence != 0
+      && (code < 0 || *safeguard_mapped_columns_get (&self->columns, rows[last].row, code) == '\0'))
+    described[last].label = SAFEGUARD_LABEL_MISSING;
+  safeguard_money_rows_find_totals (described, n);
+  for (guint i = 0; i < n; i++)
+    if (described[is_newest_first ? n - 1 - i : i].role != SAFEGUARD_ROW_TOTAL)
+      g_ptr_array_add (by_date, &described[is_newest_first ? n - 1 - i : i]);
+  safeguard_money_rows_find_balances ((SafeguardMoneyRow **)by_date->pdata, by_date->len);
+  for (guint i = 0; i < n; i++)
+    {
+      const SafeguardMoneyRow *row = described + i;
+      /* No row of a bank statement has a code, and it can have two equal payments or receipts. */
+      gboolean may_be_chance
+          = row->is_in_doubt && row->label == SAFEGUARD_LABEL_MISSING && code < 0;
+
+      rows[i].may_be_total
+          = safeguard_money_label_is_total (row->label) && row->is_equal && !may_be_chance;
+      /* A month's balance may include earlier extracts, so clear words need no arithmetic. */
+      rows[i].may_be_balance
+          = row->label >= SAFEGUARD_LABEL_CLOSING || row->role == SAFEGUARD_ROW_CLOSING;
+      rows[i].is_first_balance = row->role == SAFEGUARD_ROW_OPENING;
+    }
 }
 
 void
 safeguard_mapped_extract_settle_total (SafeguardMappedExtract *self)
 {
-  for (guint i = self->rows->len; i-- > 1;)
-    {
-      SafeguardMappedRow *row = &g_array_index (self->rows, SafeguardMappedRow, i);
-      gboolean is_footer = row->issue == NULL && row->rule == NULL && row->day == 0;
-      gboolean is_undated
-          = row->issue != NULL
-            && safeguard_issue_get_code (row->issue) == SAFEGUARD_ERROR_IMPOSSIBLE_DATE;
+  if (self->rows->len == 0)
+    return;
 
-      /* A footer that a rule leaves out is not the last row. */
-      if (is_footer || row->is_hidden_out)
-        continue;
-      if (is_undated && is_anonymous (&self->columns, row))
-        settle_undated (self, i);
-      else if (row->issue == NULL && row->rule != NULL)
-        row->may_be_total = may_be_dated_total (self, i);
-      return;
-    }
+  guint last = find_last_row (self);
+  const SafeguardMappedRow *row = &g_array_index (self->rows, SafeguardMappedRow, last);
+  gboolean is_undated = row->issue != NULL
+                        && safeguard_issue_get_code (row->issue) == SAFEGUARD_ERROR_IMPOSSIBLE_DATE;
+
+  if (last > 0 && is_undated && is_anonymous (&self->columns, row))
+    settle_undated (self, last);
+  mark_rows (self, last);
 }

@@ -3,6 +3,7 @@
  * both a row and a rule may name people. */
 #include "safeguard-mapped-private.h"
 
+#include "safeguard-fund-keys-private.h"
 #include "safeguard-outlook-private.h"
 #include "safeguard-queries-private.h"
 
@@ -164,26 +165,68 @@ report_workbook (const SafeguardMappedExtract *self, GPtrArray *findings)
   report_sheets ("import-sheet-skipped", sheet->incomplete, findings);
 }
 
-/* Matches "Balance b/f" or "Brought forward", but not "Conference brought forward to May". */
-#define BROUGHT_FORWARD                                                                            \
-  "(^[\\W\\d]*|\\b(bal|balances?|surplus|deficit|underspend|overspend|reserves?|total"             \
-  "|amount|funds?|cash|year)[\\W\\d]+)"                                                            \
-  "((brought|carried|carry)\\W+(forward|fwd|down)|[bc]/(f|fwd|d)|[bc]fwd)\\b"                      \
-  "|\\bopening\\W+bal(ance)?\\b|\\bbal(ance)?\\W+(bf|forward|fwd)\\b"
+/* The date of the first money that @fund, which may be NULL, received or spent. */
+static SafeguardDayNumber
+find_first_payment (SafeguardFund *fund)
+{
+  const GPtrArray *events = fund != NULL ? SAFEGUARD_RECORD (fund)->events : NULL;
+  SafeguardDayNumber first = G_MAXUINT32;
 
-/* The description need not be one of the mapping's columns. */
+  for (guint i = 0; events != NULL && i < events->len; i++)
+    {
+      SafeguardDayNumber day = safeguard_event_peek_moment (events->pdata[i])->day;
+      SafeguardFundType type;
+
+      if (day < first
+          && safeguard_fund_type_find (safeguard_event_get_event_type (events->pdata[i]), &type,
+                                       NULL)
+          && (type == SAFEGUARD_FUND_RECEIVED || type == SAFEGUARD_FUND_SPENT
+              || type == SAFEGUARD_FUND_PAID))
+        first = day;
+    }
+
+  return first;
+}
+
 static gboolean
-is_spent_balance (const SafeguardMappedRow *row, const GRegex *words)
+is_spending (const SafeguardMappedRow *row)
 {
   SafeguardMoney money;
 
-  safeguard_fund_mapping_find_money (row->rule->type, &money);
-  for (guint i = 0; money == SAFEGUARD_MONEY_OUT && i < row->row->n_held; i++)
-    if (strpbrk (row->row->held[i], "BbCc") != NULL
-        && g_regex_match (words, row->row->held[i], 0, NULL))
-      return TRUE;
+  return safeguard_fund_mapping_find_money (row->rule->type, &money)
+         && money == SAFEGUARD_MONEY_OUT;
+}
 
-  return FALSE;
+/* The unit of the row's amount. @units has that of each of @columns. */
+static SafeguardMoneyUnit
+find_row_unit (const SafeguardMappedExtract *self,
+               const SafeguardMappedRow *row,
+               const int columns[3],
+               const SafeguardMoneyUnit units[3])
+{
+  for (guint i = 0; i < 3; i++)
+    if (columns[i] >= 0
+        && strpbrk (safeguard_mapped_columns_get (&self->columns, row->row, columns[i]),
+                    "123456789")
+               != NULL)
+      return safeguard_money_unit_of_cell (
+          units[i], safeguard_sheet_display_get_style (self->sheet.display, row->row->line,
+                                                       self->columns.places[columns[i]] + 1));
+
+  return SAFEGUARD_UNIT_POUNDS;
+}
+
+static void
+report_unit (SafeguardMoneyUnit unit, const Lines *lines, GPtrArray *findings)
+{
+  if (lines->n == 0)
+    return;
+
+  g_autofree char *text = describe_lines (lines);
+
+  g_ptr_array_add (
+      findings, safeguard_finding_new ("import-unit-not-converted", NULL, NULL, "lines", text,
+                                       "unit", safeguard_money_unit_get_name (unit), (char *)NULL));
 }
 
 /* These are given for rows that were imported before too, for as long as they count. */
@@ -194,11 +237,15 @@ report_misread (const SafeguardMappedExtract *self,
                 GPtrArray *findings)
 {
   const SafeguardFundMapping *mapping = self->columns.mapping;
-  g_autoptr (GRegex) words = g_regex_new (BROUGHT_FORWARD, G_REGEX_CASELESS, 0, NULL);
+  const int amounts[] = {mapping->amount, mapping->debit, mapping->credit};
+  SafeguardMoneyUnit units[G_N_ELEMENTS (amounts)];
+  SafeguardDayNumber first_payment = 0;
   g_autofree Lines *padded = g_new0 (Lines, mapping->rules->len + 1);
   Hidden read = {0}, left_out = {0}, still_counted = {0};
-  Lines totals = {0}, balances = {0};
+  Lines totals = {0}, spent = {0}, received = {0}, by_unit[SAFEGUARD_UNIT_FOREIGN + 1] = {{0}};
 
+  for (guint i = 0; i < G_N_ELEMENTS (amounts); i++)
+    units[i] = safeguard_mapped_extract_find_unit (self, amounts[i]);
   for (guint i = 0; i < self->rows->len; i++)
     {
       const SafeguardMappedRow *row = &g_array_index (self->rows, SafeguardMappedRow, i);
@@ -214,10 +261,16 @@ report_misread (const SafeguardMappedExtract *self,
         continue;
       if (row->is_hidden && mapping->hidden == SAFEGUARD_HIDDEN_NOT_SAID)
         add_hidden (&read, row);
+      add_line (&by_unit[find_row_unit (self, row, amounts, units)], row);
+      if (row->is_first_balance && first_payment == 0)
+        first_payment = find_first_payment (fund);
       if (row->may_be_total)
         add_line (&totals, row);
-      else if (is_spent_balance (row, words))
-        add_line (&balances, row);
+      else if (row->may_be_balance && is_spending (row))
+        add_line (&spent, row);
+      /* The balance with which a fund's records begin is not counted anywhere else. */
+      else if (row->may_be_balance && (!row->is_first_balance || first_payment < row->day))
+        add_line (&received, row);
     }
   report_hidden ("import-hidden-rows-read", &read, findings);
   report_hidden ("import-hidden-rows-left-out", &left_out, findings);
@@ -225,7 +278,10 @@ report_misread (const SafeguardMappedExtract *self,
   for (guint rule = 1; rule <= mapping->rules->len; rule++)
     report ("import-code-loses-zeros", &padded[rule], rule, findings);
   report ("import-row-may-be-total", &totals, 0, findings);
-  report ("import-balance-spent", &balances, 0, findings);
+  report ("import-balance-spent", &spent, 0, findings);
+  report ("import-balance-received", &received, 0, findings);
+  for (SafeguardMoneyUnit unit = SAFEGUARD_UNIT_THOUSANDS; unit < G_N_ELEMENTS (by_unit); unit++)
+    report_unit (unit, &by_unit[unit], findings);
 }
 
 void

@@ -11,7 +11,7 @@ typedef struct
 
   /*< private >*/
   GHashTable *hidden_rows;
-  GHashTable *widths; /* from a cell's place to the number of digits that it shows */
+  GHashTable *numbers; /* from a cell's place to its SafeguardNumberStyle */
 } SafeguardSheetDisplay;
 
 SafeguardSheetDisplay *safeguard_sheet_display_new (void);
@@ -21,15 +21,26 @@ void safeguard_sheet_display_unref (SafeguardSheetDisplay *self);
 void safeguard_sheet_display_hide_row (SafeguardSheetDisplay *self, guint64 row);
 gboolean safeguard_sheet_display_hides_row (const SafeguardSheetDisplay *self, guint row);
 
-/* Notes that a cell's number is shown with leading zeros, up to @width digits. */
-void safeguard_sheet_display_pad_cell (SafeguardSheetDisplay *self,
-                                       guint64 row,
-                                       guint64 column,
-                                       gsize width);
-/* The cell's @digits with their leading zeros, or NULL if it shows none. (transfer full) */
-char *safeguard_sheet_display_dup_padded (const SafeguardSheetDisplay *self,
-                                          guint row,
-                                          guint column,
-                                          const char *digits);
-/* The number of digits that an Excel number format such as "0000" pads to, or 0. */
-guint safeguard_number_format_get_width (const char *code);
+/* How a number is shown. Every member is 0 for a number that is shown as it is stored. */
+typedef struct
+{
+  guint8 width;      /* the digits that it is padded to, as in 0110 */
+  guint8 decimals;   /* the decimal places of what may be a code, as in 1000.10 */
+  guint8 thousands;  /* how many times it is divided by 1,000 */
+  guint8 is_foreign; /* it is in another currency */
+} SafeguardNumberStyle;
+
+/* Reads an Excel number format, such as "0000" or "#,##0,". */
+SafeguardNumberStyle safeguard_number_style_from_code (const char *code);
+/* Works out the style from a number's @value and the text that is @shown for it. */
+SafeguardNumberStyle safeguard_number_style_from_shown (const char *value, const char *shown);
+/* The @digits with the zeros that the style adds, or NULL if it adds none. (transfer full) */
+char *safeguard_number_style_dup_padded (SafeguardNumberStyle self, const char *digits);
+
+void safeguard_sheet_display_set_style (SafeguardSheetDisplay *self,
+                                        guint64 row,
+                                        guint64 column,
+                                        SafeguardNumberStyle style);
+/* @self may be NULL. */
+SafeguardNumberStyle
+safeguard_sheet_display_get_style (const SafeguardSheetDisplay *self, guint row, guint column);

@@ -6,7 +6,6 @@
 /* A cell's place fits in 32 bits. No ledger has its codes beyond these limits. */
 #define MAX_ROWS (1 << 22)
 #define MAX_COLUMNS (1 << 10)
-#define MAX_WIDTH 32
 
 SafeguardSheetDisplay *
 safeguard_sheet_display_new (void)
@@ -14,7 +13,7 @@ safeguard_sheet_display_new (void)
   SafeguardSheetDisplay *self = g_rc_box_new0 (SafeguardSheetDisplay);
 
   self->hidden_rows = g_hash_table_new (NULL, NULL);
-  self->widths = g_hash_table_new (NULL, NULL);
+  self->numbers = g_hash_table_new (NULL, NULL);
 
   return self;
 }
@@ -31,7 +30,7 @@ clear (gpointer data)
   SafeguardSheetDisplay *self = data;
 
   g_hash_table_unref (self->hidden_rows);
-  g_hash_table_unref (self->widths);
+  g_hash_table_unref (self->numbers);
 }
 
 void
@@ -62,40 +61,32 @@ make_place (guint64 row, guint64 column)
              : NULL;
 }
 
+G_STATIC_ASSERT (sizeof (SafeguardNumberStyle) == sizeof (guint32));
+
 void
-safeguard_sheet_display_pad_cell (SafeguardSheetDisplay *self,
-                                  guint64 row,
-                                  guint64 column,
-                                  gsize width)
+safeguard_sheet_display_set_style (SafeguardSheetDisplay *self,
+                                   guint64 row,
+                                   guint64 column,
+                                   SafeguardNumberStyle style)
 {
   gpointer place = make_place (row, column);
+  guint32 packed;
 
-  if (place != NULL && width > 1 && width <= MAX_WIDTH)
-    g_hash_table_insert (self->widths, place, GSIZE_TO_POINTER (width));
+  memcpy (&packed, &style, sizeof packed);
+  if (place != NULL && packed != 0)
+    g_hash_table_insert (self->numbers, place, GUINT_TO_POINTER (packed));
 }
 
-char *
-safeguard_sheet_display_dup_padded (const SafeguardSheetDisplay *self,
-                                    guint row,
-                                    guint column,
-                                    const char *digits)
+SafeguardNumberStyle
+safeguard_sheet_display_get_style (const SafeguardSheetDisplay *self, guint row, guint column)
 {
-  gsize width = GPOINTER_TO_SIZE (g_hash_table_lookup (self->widths, make_place (row, column)));
-  gsize length = strspn (digits, "0123456789");
+  guint32 packed
+      = self != NULL
+            ? GPOINTER_TO_UINT (g_hash_table_lookup (self->numbers, make_place (row, column)))
+            : 0;
+  SafeguardNumberStyle style;
 
-  if (length == 0 || length >= width || digits[length] != '\0')
-    return NULL;
+  memcpy (&style, &packed, sizeof style);
 
-  g_autofree char *zeros = g_strnfill (width - length, '0');
-
-  return g_strconcat (zeros, digits, NULL);
-}
-
-guint
-safeguard_number_format_get_width (const char *code)
-{
-  const char *start = code + strspn (code, "#");
-  gsize width = strspn (start, "0#");
-
-  return start[width] == '\0' || start[width] == ';' ? (guint)width : 0;
+  return style;
 }

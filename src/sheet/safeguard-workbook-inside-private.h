@@ -55,7 +55,7 @@ typedef struct
   const SafeguardPercentFormat *percent; /* NULL if it shows no percentage */
   SafeguardCellFormat format;            /* only in a workbook that is read with its formatting */
   gboolean shows_only_month;             /* as "mmm-yy" does */
-  guint width;                           /* the digits that it pads a number to, or 0 */
+  SafeguardNumberStyle number;
 } SafeguardCellStyle;
 
 /* A style that does not exist shows a plain number. */

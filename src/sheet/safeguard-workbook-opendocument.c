@@ -10,6 +10,8 @@
 
 /* Bytes that a row counts for, though it may be empty. */
 #define ROW 12
+/* Equal cells are stored once. This many get their style, which covers two years of months. */
+#define MAX_STYLED_REPEATS 24
 
 typedef struct
 {
@@ -147,16 +149,19 @@ apply_cell_format (Reading *self)
                             self->column_number, self->cell_is, self->format);
 }
 
-/* A number that is shown as "0110" has that text. */
+/* A number has the text that is shown for it, such as "0110". */
 static void
-read_padding (Reading *self)
+read_number_style (Reading *self)
 {
-  const char *shown = self->text->str;
-  gboolean is_padded = *shown == '0' && shown[strspn (shown, "0123456789")] == '\0';
+  if (self->display == NULL || self->add != safeguard_sheet_add_number)
+    return;
 
-  if (self->display != NULL && self->add == safeguard_sheet_add_number && is_padded)
-    safeguard_sheet_display_pad_cell (self->display, self->row_number, self->column_number,
-                                      self->text->len);
+  SafeguardNumberStyle style = safeguard_number_style_from_shown (self->value, self->text->str);
+
+  for (guint64 row = 0; row < MIN (self->row_is, MAX_STYLED_REPEATS); row++)
+    for (guint64 column = 0; column < MIN (self->cell_is, MAX_STYLED_REPEATS); column++)
+      safeguard_sheet_display_set_style (self->display, self->row_number + row,
+                                         self->column_number + column, style);
 }
 
 static void
@@ -217,7 +222,7 @@ end_cell (Reading *self)
 {
   if (self->formatting != NULL)
     apply_cell_format (self);
-  read_padding (self);
+  read_number_style (self);
   self->column_number += self->cell_is;
 
   const char *text = self->value != NULL ? self->value : self->text->str;

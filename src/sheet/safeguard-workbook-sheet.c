@@ -360,7 +360,7 @@ on_end (SafeguardMarkup *markup, const char *name)
     return;
   end_cell (self);
   if (self->display != NULL && self->type == 'n' && self->cell.text->len > 0)
-    safeguard_sheet_display_pad_cell (self->display, self->row, self->at, self->style.width);
+    safeguard_sheet_display_set_style (self->display, self->row, self->at, self->style.number);
   if (self->formatting != NULL)
     safeguard_formatting_add (self->formatting, self->row, self->at, 1, self->style.format);
 }

@@ -13,7 +13,7 @@ typedef struct
   SafeguardMarkup markup;
   GHashTable *formats;         /* the workbook's own, by number: what each shows */
   GHashTable *percent_formats; /* by number, borrowed from percents */
-  GHashTable *widths;          /* by number: the digits that each pads to */
+  GHashTable *numbers;         /* by number: the SafeguardNumberStyle of each */
   GArray *styles;
   GPtrArray *percents;
   gboolean in_formats, in_cells; /* other lists have elements of the same names */
@@ -82,6 +82,14 @@ add_percent_format (Styles *self, guint format, const char *code)
 }
 
 static void
+add_number_style (Styles *self, guint format, const char *code)
+{
+  SafeguardNumberStyle style = safeguard_number_style_from_code (code);
+
+  g_hash_table_insert (self->numbers, GUINT_TO_POINTER (format), g_memdup2 (&style, sizeof style));
+}
+
+static void
 on_begin (SafeguardMarkup *markup, const char *name, SafeguardAttributes attributes)
 {
   Styles *self = (Styles *)markup;
@@ -99,17 +107,17 @@ on_begin (SafeguardMarkup *markup, const char *name, SafeguardAttributes attribu
       g_hash_table_insert (self->formats, GUINT_TO_POINTER (format),
                            GUINT_TO_POINTER (read_format (code)));
       add_percent_format (self, format, code);
-      g_hash_table_insert (self->widths, GUINT_TO_POINTER (format),
-                           GUINT_TO_POINTER (safeguard_number_format_get_width (code)));
+      add_number_style (self, format, code);
     }
   else if (self->in_cells && strcmp (name, "xf") == 0)
     {
+      const SafeguardNumberStyle *shown
+          = g_hash_table_lookup (self->numbers, GUINT_TO_POINTER (format));
       SafeguardCellStyle style
           = {find_shown (self, format) != SHOWS_NUMBER,
              g_hash_table_lookup (self->percent_formats, GUINT_TO_POINTER (format)),
              .shows_only_month = find_shown (self, format) == SHOWS_MONTH,
-             .width
-             = GPOINTER_TO_UINT (g_hash_table_lookup (self->widths, GUINT_TO_POINTER (format)))};
+             .number = shown != NULL ? *shown : (SafeguardNumberStyle){0}};
 
       g_array_append_val (self->styles, style);
     }
@@ -122,17 +130,18 @@ safeguard_workbook_read_styles (
   static const SafeguardMarkupReader reader = {on_begin, NULL, NULL, NULL};
   g_autoptr (GHashTable) formats = g_hash_table_new (NULL, NULL);
   g_autoptr (GHashTable) percent_formats = g_hash_table_new (NULL, NULL);
-  g_autoptr (GHashTable) widths = g_hash_table_new (NULL, NULL);
+  g_autoptr (GHashTable) numbers = g_hash_table_new_full (NULL, NULL, NULL, g_free);
   Styles reading = {.markup = {.reader = &reader},
                     .formats = formats,
                     .percent_formats = percent_formats,
-                    .widths = widths,
+                    .numbers = numbers,
                     .styles = styles,
                     .percents = percents,
                     .in_formats = FALSE,
                     .in_cells = FALSE};
 
-  /* These two are built in, so a workbook does not list them. */
+  /* These are built in, so a workbook does not list them. */
+  add_number_style (&reading, 2, "0.00");
   add_percent_format (&reading, 9, "0%");
   add_percent_format (&reading, 10, "0.00%");
 

@@ -78,13 +78,18 @@ static const char *
 read_format (GBytes *records, gsize at, GStringChunk *texts)
 {
   guint width = 1 + (get (records, at + 4, 1) & 1);
-  char code[256] = "";
+  g_autoptr (GString) code = g_string_new (NULL);
 
-  /* Only ASCII characters have a meaning. */
-  for (guint i = 0; i < MIN (get (records, at + 2, 2), sizeof code - 1); i++)
-    code[i] = (char)MIN (get (records, at + 5 + i * width, width), '~');
+  /* Only ASCII characters and currency signs have a meaning. */
+  for (guint i = 0; i < MIN (get (records, at + 2, 2), 255); i++)
+    {
+      gunichar c = get (records, at + 5 + i * width, width);
 
-  return g_string_chunk_insert_const (texts, code);
+      g_string_append_unichar (code,
+                               g_unichar_type (c) == G_UNICODE_CURRENCY_SYMBOL ? c : MIN (c, '~'));
+    }
+
+  return g_string_chunk_insert_const (texts, code->str);
 }
 
 /* Reads whether a sheet or a row is hidden. @display is that of the current sheet, or NULL. */
@@ -108,7 +113,7 @@ read_hidden (GBytes *records, gsize at, GPtrArray *displays, SafeguardSheetDispl
 GHashTable *
 safeguard_xls_read_types (const void *book, GBytes *bytes, GStringChunk *texts, GPtrArray *displays)
 {
-  static const char *const built_in[] = {[9] = "0%", [10] = "0.00%", [17] = "mmm-yy"};
+  static const char *const built_in[] = {[2] = "0.00", [9] = "0%", [10] = "0.00%", [17] = "mmm-yy"};
   GHashTable *types = g_hash_table_new_full (g_int64_hash, g_int64_equal, g_free, NULL);
   g_autoptr (GBytes) records = read_records (book, bytes);
   g_autoptr (GHashTable) formats = g_hash_table_new (NULL, NULL);
@@ -144,8 +149,8 @@ safeguard_xls_read_types (const void *book, GBytes *bytes, GStringChunk *texts, 
                  SAFEGUARD_CELL_TYPE_PERCENTAGE, style < styles->len ? styles->pdata[style] : NULL};
 
           if (display != NULL && cell.text != NULL)
-            safeguard_sheet_display_pad_cell (display, first + 1, second + i + 1,
-                                              safeguard_number_format_get_width (cell.text));
+            safeguard_sheet_display_set_style (display, first + 1, second + i + 1,
+                                               safeguard_number_style_from_code (cell.text));
           if (kind == BOOLERR && get (records, at + 7, 1) != 0)
             cell = (SafeguardXlsType){cell.place, SAFEGUARD_CELL_TYPE_UNREADABLE, "#VALUE!"};
           else if (kind == BOOLERR)

@@ -196,6 +196,40 @@ class Misread(Import):
                 row = '01/05/2026', 'J1', code, details, -5_000 if code == 9100 else 5_000
                 self.assertEqual(list(self.warn(export(row, HOSTING, PAY))), ['import-balance-spent'] * warns)
 
+    def test_a_balance_that_is_taken_as_income(self):
+        opening, closing = ('01/05/2026', 'J1', 9100, 'Balance b/f', -5_000), ('31/05/2026', 'J9', 9100, 'Balance c/f', -80)
+        self.assertEqual(self.warn(export(opening, HOSTING)), {})
+        self.assertEqual(self.warn(export(opening, HOSTING, closing)), {'import-balance-received': {'lines': 'line 4'}})
+        self.assertEqual(self.warn(export(('01/06/2026', 'J2', *opening[2:]))), {'import-balance-received': {'lines': 'line 2'}})
+        self.assertEqual(self.record.evaluate(NOW).fund.income_total, 10_080_00)
+
+    def test_a_closing_balance_or_subtotal_among_the_rows(self):
+        for details, pounds, codes in (('Closing balance', 9_220, ['import-balance-spent']),
+                                       ('Balance', 9_220, ['import-balance-spent']), ('Balance', 300, []),
+                                       ('Staffing total', 9_220, ['import-row-may-be-total']),
+                                       ('Total Office Supplies', 300, []), ('Closing balance of invoice 7', 300, [])):
+            with self.subTest(details, pounds=pounds):
+                self.setUp()
+                rows = HOSTING, PAY, ('28/05/2026', 'J43', 1000, details, pounds), ('29/05/2026', 'J44', 4300, 'Web', 5)
+                self.assertEqual(list(self.warn(export(*rows))), codes)
+                self.assertEqual(sum(self.spent().values()), 9_225 + pounds)
+
+    def test_a_unit_that_is_not_converted(self):
+        for heading, unit in (('Amount (£000)', 'thousands of pounds'), ('£m', 'millions of pounds'), ('Pence', 'pence'),
+                              ('Amount EUR', 'another currency'), ('Amount (£)', None), ('GBP value of EUR', None)):
+            self.setUp()
+            warnings = self.warn(export(HOSTING, PAY, headings=(*HEADINGS[:4], heading)),
+                                 columns={**MAPPING['columns'], 'amount': heading})
+            self.assertEqual(warnings, {'import-unit-not-converted': {'lines': 'lines 2, 3', 'unit': unit}} if unit else {})
+            self.assertEqual(self.spent(), SPENT)
+
+    def test_a_code_that_is_shown_with_decimals(self):
+        book, file = openpyxl.load_workbook(io.BytesIO(workbook(May=[HEADINGS, (*PAY[:2], 1000.1, *PAY[3:])]))), io.BytesIO()
+        book['May']['C2'].number_format = '0.00'
+        book.save(file)
+        self.assertEqual(self.warn(file.getvalue(), rules=[{'when': {'code': '1000.10'}, 'then': STAFFING}, RULES[-1]]),
+                         {'import-code-loses-zeros': {'lines': 'line 2', 'rule': '1'}})
+
     def test_other_words_for_a_balance(self):
         balances = ('Bal. b/d', 'Prior year b/f', 'Amount brought forward', 'Funds brought forward',
                     'Carry forward from 2025-26', '2025/26 brought forward', 'Surplus 2025-26 c/f')

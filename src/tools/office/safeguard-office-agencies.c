@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Reads agency names, including the business unit's abbreviations and cells with several names. */
-#include "safeguard-office-private.h"
+#include "safeguard-office-budget-private.h"
 
 #include <string.h>
 
@@ -261,6 +261,19 @@ find_contribution (const SafeguardOfficeLine *line, const char *field, guint yea
   return safeguard_office_find_column (line->table, field);
 }
 
+static void
+check_contribution_units (SafeguardOffice *self, SafeguardOfficeTable *table)
+{
+  const SafeguardOfficeLine line = {self, table};
+  const SafeguardOfficeColumn *columns[]
+      = {find_contribution (&line, "before", self->records->year - 1),
+         find_contribution (&line, "agreed", self->records->year)};
+
+  for (guint i = 0; i < G_N_ELEMENTS (columns); i++)
+    if (columns[i] != NULL)
+      safeguard_office_check_unit (self, table, columns[i], SAFEGUARD_UNIT_POUNDS);
+}
+
 static gboolean
 read_agency (SafeguardOfficeLine *line, gpointer places)
 {
@@ -319,6 +332,9 @@ safeguard_office_read_agencies (SafeguardOffice *self)
   for (guint i = 0; i < self->sheets->len; i++)
     read_legend (self, self->sheets->pdata[i]);
   safeguard_office_each (self, "agencies", read_agency, places);
+  for (guint i = 0; i < self->tables->len; i++)
+    if (safeguard_office_table_is (self->tables->pdata[i], "agencies"))
+      check_contribution_units (self, self->tables->pdata[i]);
 }
 
 /* An attendee or a source of figures is one agency, even if its name has separators. */

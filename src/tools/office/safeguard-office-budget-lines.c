@@ -248,6 +248,15 @@ read_total (Reader *self, SafeguardBudgetLine *line)
   self->section = "";
 }
 
+/* Whether a person has said that a line such as "Total Office Supplies" is income or spending. */
+static gboolean
+is_confirmed_line (const Reader *self, const char *label)
+{
+  const char *mapped = safeguard_office_get_mapped (self->office, "money", label);
+
+  return mapped != NULL && *label != '\0' && strcmp (mapped, "nothing") != 0;
+}
+
 static void
 read_row (Reader *self, guint r)
 {
@@ -256,9 +265,12 @@ read_row (Reader *self, guint r)
   SafeguardBudgetLine line = {row, label};
   SafeguardBudgetSide typed = safeguard_office_find_side (
       safeguard_office_get (&(SafeguardOfficeLine){self->office, self->table, row}, "kind"));
+  SafeguardMoneyLabel words = safeguard_money_label_read (label);
+  gboolean may_be_sum = !is_confirmed_line (self, label);
 
-  line.is_brought_forward = safeguard_office_mentions ("brought-forward", label)
-                            && !safeguard_office_mentions ("sum-of", label);
+  line.is_brought_forward
+      = (words == SAFEGUARD_LABEL_OPENING || safeguard_office_mentions ("brought-forward", label))
+        && !safeguard_office_mentions ("sum-of", label);
   if (!has_amount (self->table, row) && !line.is_brought_forward)
     {
       if (*label != '\0')
@@ -274,13 +286,17 @@ read_row (Reader *self, guint r)
   self->starts_group = FALSE;
   if (line.is_brought_forward)
     line.side = SAFEGUARD_SIDE_MEMO;
-  else if (safeguard_office_mentions ("balance", label) || safeguard_office_says ("net", label)
-           || (!safeguard_office_mentions ("sum-of", label) && is_difference_of_totals (self, row)))
+  else if (may_be_sum
+           && (words == SAFEGUARD_LABEL_CLOSING || words == SAFEGUARD_LABEL_BALANCE
+               || safeguard_office_mentions ("balance", label)
+               || safeguard_office_says ("net", label)
+               || (!safeguard_office_mentions ("sum-of", label)
+                   && is_difference_of_totals (self, row))))
     {
       line.is_balance = TRUE;
       self->side = SAFEGUARD_SIDE_UNKNOWN;
     }
-  else if (*label == '\0' || safeguard_office_mentions ("sum-of", label)
+  else if (*label == '\0' || (may_be_sum && safeguard_office_mentions ("sum-of", label))
            || (self->lines->len > 0 && !line.starts_group && outer == NULL
                && strcmp (label, self->section) == 0))
     read_total (self, &line);
@@ -383,6 +399,49 @@ ask_side (Reader *self, const SafeguardBudgetLine *line)
       safeguard_office_print (office, "I read the budget line '%s' as %s. What is it?", line->label,
                               choices[guess][0]),
       answers);
+}
+
+gboolean
+safeguard_office_doubt_sum (SafeguardOffice *self,
+                            SafeguardOfficeTable *table,
+                            const GArray *lines,
+                            const SafeguardBudgetLine *line)
+{
+  static const char *const choices[][2] = {{"a total or balance, so leave it out", "nothing"},
+                                           {"spending", "spending"},
+                                           {"a partner's contribution", "contribution"},
+                                           {"other income", "income"}};
+  SafeguardMoneyLabel words = safeguard_money_label_read (line->label);
+  gboolean follows_total
+      = (gconstpointer)line != lines->data && (line[-1].is_total || line[-1].is_balance);
+  gboolean is_last = line == &g_array_index (lines, SafeguardBudgetLine, lines->len - 1);
+  gboolean is_only_sum = line->is_total ? *line->label == '\0' || words == SAFEGUARD_LABEL_TOTAL
+                                              || safeguard_office_find_section_side (line->label)
+                                                     != SAFEGUARD_SIDE_UNKNOWN
+                                        : follows_total || line->side == SAFEGUARD_SIDE_MEMO
+                                              || safeguard_office_says ("balance", line->label)
+                                              || safeguard_office_says ("net", line->label)
+                                              || (is_last && words != SAFEGUARD_LABEL_ORDINARY);
+  g_autoptr (GPtrArray) answers = g_ptr_array_new ();
+
+  if (is_only_sum || safeguard_office_get_mapped (self, "money", line->label) != NULL)
+    return FALSE;
+  for (guint i = 0; i < G_N_ELEMENTS (choices); i++)
+    {
+      g_ptr_array_add (answers, (gpointer)choices[i][0]);
+      g_ptr_array_add (answers, (gpointer)safeguard_office_print (
+                                    self, "money %s = %s", safeguard_office_key (self, line->label),
+                                    choices[i][1]));
+    }
+  safeguard_office_ask_about_money (
+      self, safeguard_office_place (&(SafeguardOfficeLine){self, table, line->row}, NULL),
+      safeguard_office_print (self,
+                              "I left out the budget line '%s' as a %s, but the other lines do not "
+                              "add up to it. What is it?",
+                              line->label, line->is_total ? "total" : "balance"),
+      answers);
+
+  return TRUE;
 }
 
 /* A last line below a total, with a label that names no income or cost, may be the balance. */

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "safeguard-money-rows-private.h"
+#include "safeguard-money-unit-private.h"
 #include "safeguard-office-unreadable-private.h"
 
 /* A budget sheet has a row for each budget line, where a ledger has one for each payment. It is a
@@ -26,7 +28,7 @@ typedef struct
 } SafeguardFundSource;
 
 /* safeguard-office-budget-tables.c */
-/* Reads "1,200", "(£300)" or "12.5k" as pounds. Returns FALSE if @text is not an amount. */
+/* As safeguard_office_read_pounds(), for an amount that is small enough for a budget. */
 gboolean safeguard_office_parse_amount (const char *text, double *pounds);
 /* Which way "CR" or "DR" in @text says that the money went. */
 SafeguardBudgetSide safeguard_office_find_marked_side (const char *text);
@@ -46,6 +48,39 @@ safeguard_office_find_payment_column (const SafeguardOfficeTable *table);
  * before the table is read. */
 void safeguard_office_check_fund_years (SafeguardOffice *self, SafeguardOfficeTable *table);
 
+/* safeguard-office-fund-display.c */
+/* The unit that its heading, a title or a note gives to a column of amounts. */
+SafeguardMoneyUnit safeguard_office_find_unit (const SafeguardOfficeTable *table,
+                                               const SafeguardOfficeColumn *column);
+/* The unit of the number that a cell stores, in a column whose unit is @unit. */
+SafeguardMoneyUnit safeguard_office_find_cell_unit (const SafeguardOfficeTable *table,
+                                                    const SafeguardOfficeRow *row,
+                                                    guint column,
+                                                    SafeguardMoneyUnit unit);
+/* Asks about a column if its amounts are in a unit other than pounds and @converted. */
+void safeguard_office_check_unit (SafeguardOffice *self,
+                                  SafeguardOfficeTable *table,
+                                  const SafeguardOfficeColumn *column,
+                                  SafeguardMoneyUnit converted);
+gboolean safeguard_office_is_hidden (const SafeguardOfficeTable *table,
+                                     const SafeguardOfficeRow *row);
+/* If hidden rows have money, asks whether they count, and removes them if they do not. */
+void safeguard_office_check_hidden_rows (SafeguardOffice *self, SafeguardOfficeTable *table);
+
+/* safeguard-office-ledger-sums.c */
+/* Fills in the amount, @has_side and any label that only the year knows. */
+typedef void (*SafeguardLedgerDescribe) (const SafeguardOfficeLine *line,
+                                         SafeguardMoneyRow *row,
+                                         gpointer data);
+/* These take such rows out of the ledgers, and ask about any that are in doubt. */
+void safeguard_office_remove_totals (SafeguardOffice *self,
+                                     SafeguardOfficeTable *table,
+                                     SafeguardLedgerDescribe describe,
+                                     gpointer data);
+void safeguard_office_remove_balances (SafeguardOffice *self,
+                                       SafeguardLedgerDescribe describe,
+                                       gpointer data);
+
 /* safeguard-office-budget-lines.c */
 typedef struct
 {
@@ -64,6 +99,12 @@ GArray *safeguard_office_list_budget_lines (SafeguardOffice *self, SafeguardOffi
 gboolean safeguard_office_may_be_budget_line (const SafeguardOfficeTable *table,
                                               guint r,
                                               const SafeguardOfficeColumn *column);
+/* Asks about a @line that was read as a total or balance but does not add up, if its label could
+ * also be that of income or spending. Returns whether it asked. */
+gboolean safeguard_office_doubt_sum (SafeguardOffice *self,
+                                     SafeguardOfficeTable *table,
+                                     const GArray *lines,
+                                     const SafeguardBudgetLine *line);
 /* Whether @text names an agency rather than a purpose. */
 gboolean safeguard_office_names_contributor (SafeguardOffice *self, const char *text);
 

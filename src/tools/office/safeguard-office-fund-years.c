@@ -54,7 +54,8 @@ is_undated (const SafeguardOfficeTable *table, const SafeguardOfficeRow *row)
 {
   const SafeguardOfficeColumn *dates = safeguard_office_find_column (table, "day");
 
-  return row->n_cells > 1 && (dates == NULL || *safeguard_office_cell (row, dates->index) == '\0');
+  return row->n_cells > 1 && !row->looks_like_sum
+         && (dates == NULL || *safeguard_office_cell (row, dates->index) == '\0');
 }
 
 static void

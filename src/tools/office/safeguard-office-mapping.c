@@ -292,7 +292,8 @@ check_line (SafeguardOffice *self, const char *verb, const char *subject, const 
   if (strcmp (verb, "money") == 0)
     return safeguard_office_says ("money-answer", value)
                ? NULL
-               : "money must be contribution, income, spending, nothing, first, second or both";
+               : "money must be contribution, income, spending, nothing, first, second, both, "
+                 "pounds, read or leave-out";
   if (strcmp (verb, "colour") == 0)
     return g_ascii_strcasecmp (value, "closed") == 0 || g_ascii_strcasecmp (value, "open") == 0
                ? NULL

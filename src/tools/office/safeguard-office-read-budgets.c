@@ -15,7 +15,8 @@ typedef struct
   SafeguardDayNumber start; /* of its month or quarter; 0 if it covers the year so far */
   gboolean is_cumulative;
   gboolean is_used;
-  double scale;
+  const SafeguardOfficeTable *table;
+  SafeguardMoneyUnit unit;
   SafeguardBudgetSide side; /* if the table has separate columns for income and spending */
 } Amounts;
 
@@ -33,53 +34,6 @@ typedef struct
 
 /* --- columns */
 
-/* Whether @token of @text is a unit, unlike the "K" in "K Smith" or the "000" in "£250 000". */
-static gboolean
-is_unit (const char *text, const SafeguardToken *token, const SafeguardToken *before)
-{
-  guint from = before != NULL ? before->end : 0;
-
-  if (g_strstr_len (text + from, token->start - from, "£") != NULL)
-    return TRUE;
-  if (strcmp (token->word, "k") != 0)
-    return before == NULL || before->digits == 0 || token->mark == '(' || token->mark == '\''
-           || (token->is_spaced && token->digits > 0 && strcmp (token[1].word, "s") == 0);
-  if (before != NULL && (before->digits > 0 || safeguard_office_match ("pounds", before) > 0))
-    return before->digits == 0 || (token->mark == '(' && text[token->end] == ')');
-
-  return text[token->end] == ')' ? token->mark == '('
-                                 : text[token->end] == '\0' && text[token->start] == 'k';
-}
-
-static gboolean
-says_thousands (const char *text)
-{
-  g_autoptr (GArray) tokens = safeguard_office_split (text);
-
-  SAFEGUARD_OFFICE_FOREACH (SafeguardToken, token, tokens)
-    if (safeguard_office_match ("thousands", token) > 0
-        && is_unit (text, token, (gpointer)token != tokens->data ? token - 1 : NULL))
-      return TRUE;
-
-  return FALSE;
-}
-
-static double
-find_scale (const SafeguardOfficeTable *table, const SafeguardOfficeColumn *column)
-{
-  gboolean is_thousands = says_thousands (column->heading);
-  const SafeguardOfficeColumn *labels = safeguard_office_find_column (table, "purpose");
-
-  for (guint i = 0; i < table->titles->len; i++)
-    is_thousands |= says_thousands (table->titles->pdata[i]);
-  is_thousands |= says_thousands (labels->heading);
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
-    is_thousands |= *safeguard_office_cell (row, column->index) == '\0'
-                    && says_thousands (safeguard_office_cell (row, labels->index));
-
-  return is_thousands ? 1000 : 1;
-}
-
 static gboolean
 get_pence (const Amounts *amounts, const SafeguardBudgetLine *line, gint64 *pence)
 {
@@ -93,7 +47,11 @@ get_pence (const Amounts *amounts, const SafeguardBudgetLine *line, gint64 *penc
           == SAFEGUARD_SIDE_SPENDING
       && safeguard_office_find_marked_side (text) == SAFEGUARD_SIDE_INCOME)
     pounds = -ABS (pounds);
-  pounds *= strpbrk (text, "kK") != NULL ? 1 : amounts->scale;
+  if (amounts->unit == SAFEGUARD_UNIT_THOUSANDS
+      && safeguard_office_find_cell_unit (amounts->table, line->row, amounts->column->index,
+                                          amounts->unit)
+             == SAFEGUARD_UNIT_THOUSANDS)
+    pounds *= 1000;
   /* A larger amount could overflow a total. */
   if (ABS (pounds) >= SAFEGUARD_BUDGET_MAX_POUNDS)
     return FALSE;
@@ -189,7 +147,8 @@ read_period (const Reader *self, Amounts *amounts)
 static Amounts
 describe (const Reader *self, SafeguardOfficeColumn *column)
 {
-  Amounts amounts = {column, .is_used = TRUE, .scale = find_scale (self->table, column),
+  Amounts amounts = {column, .is_used = TRUE, .table = self->table,
+                     .unit = safeguard_office_find_unit (self->table, column),
                      .side = safeguard_office_column_is (column, "in") ? SAFEGUARD_SIDE_INCOME
                              : safeguard_office_column_is (column, "out")
                                  ? SAFEGUARD_SIDE_SPENDING
@@ -338,7 +297,8 @@ find_sign (const Reader *self, const Amounts *amounts, SafeguardBudgetSide side)
     SAFEGUARD_OFFICE_FOREACH (SafeguardBudgetLine, line, self->lines)
       if (column->field == amounts->column->field && is_payment (line)
           && get_side (amounts, line) == side
-          && get_pence (&(Amounts){column, .scale = amounts->scale}, line, &pence))
+          && get_pence (&(Amounts){column, .table = amounts->table, .unit = amounts->unit}, line,
+                        &pence))
         sum += pence;
 
   return sum < 0 ? -1 : 1;
@@ -417,8 +377,9 @@ get_lone_pence (const Amounts *amounts, const SafeguardBudgetLine *line, gint64 
   guint n = 0;
 
   for (guint c = 0; c < line->row->n_cells; c++)
-    n += get_pence (&(Amounts){&(SafeguardOfficeColumn){.index = c}, .scale = amounts->scale}, line,
-                    pence);
+    n += get_pence (&(Amounts){&(SafeguardOfficeColumn){.index = c}, .table = amounts->table,
+                               .unit = amounts->unit},
+                    line, pence);
 
   return n == 1;
 }
@@ -608,14 +569,16 @@ report_difference (Reader *self,
 
   safeguard_office_warn (self->office, safeguard_office_place_in (&cells, amounts->column),
                          problem);
-  safeguard_office_doubt_column (self->office, amounts->column, problem);
+  if (!line->is_total || !safeguard_office_doubt_sum (self->office, self->table, self->lines, line))
+    safeguard_office_doubt_column (self->office, amounts->column, problem);
 }
 
 /* Lines that were rounded to whole pounds, or thousands, need not add up exactly. */
 static gboolean
 agrees (const Amounts *amounts, gint64 typed, gint64 counted)
 {
-  return (double)ABS (ABS (typed) - ABS (counted)) <= 200 * amounts->scale;
+  return ABS (ABS (typed) - ABS (counted))
+         <= (amounts->unit == SAFEGUARD_UNIT_THOUSANDS ? 200000 : 200);
 }
 
 /* The income less the spending that the sheet has given so far, and its opening balance. */
@@ -695,6 +658,9 @@ check_totals (Reader *self, const Amounts *amounts)
 
       gboolean is_of_sheet = agrees (amounts, typed, net) || agrees (amounts, typed, net + opening);
 
+      if (line->is_balance && !is_of_sheet && typed != 0
+          && safeguard_office_doubt_sum (self->office, self->table, self->lines, line))
+        continue;
       if (line->is_balance)
         {
           balance = balance != NULL ? balance : line;
@@ -826,7 +792,11 @@ read_table (Reader *self)
   list_actuals (self);
   SAFEGUARD_OFFICE_FOREACH (Amounts, amounts, self->actuals)
     if (amounts->is_used)
-      read_actuals (self, amounts);
+      {
+        read_actuals (self, amounts);
+        safeguard_office_check_unit (self->office, self->table, amounts->column,
+                                     SAFEGUARD_UNIT_THOUSANDS);
+      }
   check_unreadable (self, self->actuals);
   SAFEGUARD_OFFICE_FOREACH (Amounts, amounts, self->actuals)
     if (amounts->is_used)
@@ -843,7 +813,11 @@ read_table (Reader *self)
         Amounts amounts = describe (self, column);
 
         if (amounts.year == records->year && amounts.start == 0 && !amounts.is_cumulative)
-          read_agreed (self, &amounts);
+          {
+            read_agreed (self, &amounts);
+            safeguard_office_check_unit (self->office, self->table, column,
+                                         SAFEGUARD_UNIT_THOUSANDS);
+          }
         if (safeguard_office_column_is (column, "budget") && amounts.start == 0
             && !amounts.is_cumulative)
           {
@@ -870,6 +844,7 @@ safeguard_office_read_budgets (SafeguardOffice *self, GArray *sources)
     {
       SafeguardOfficeTable *table = g_ptr_array_steal_index (self->budgets, 0);
 
+      safeguard_office_check_hidden_rows (self, table);
       safeguard_office_check_fund_years (self, table);
 
       g_autoptr (GArray) lines = safeguard_office_list_budget_lines (self, table);

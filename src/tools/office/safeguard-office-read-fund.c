@@ -12,17 +12,18 @@ mentions (const SafeguardOfficeLine *line, const char *list)
          || safeguard_office_mentions (list, safeguard_office_get (line, "purpose"));
 }
 
+/* check_unreadable() reports the amounts that cannot be read. */
 static gboolean
 get_pence (const SafeguardOfficeLine *line, const char *field, gint64 *pence)
 {
-  return safeguard_office_get_pence (line, safeguard_office_find_column (line->table, field),
-                                     pence);
+  return safeguard_office_read_pence (safeguard_office_get (line, field), pence);
 }
 
 /* The totals of the rows of a table that are named as money coming in. */
 typedef struct
 {
   double contributions, other_income, brought_forward;
+  gboolean has_positive, has_negative; /* in any row */
 } Signs;
 
 static gboolean
@@ -36,8 +37,10 @@ weigh_sign (SafeguardOfficeLine *line, gpointer tables)
       signs = g_new0 (Signs, 1);
       g_hash_table_insert (tables, line->table, signs);
     }
-  if (!get_pence (line, "amount", &pence))
+  if (line->row->looks_like_sum || !get_pence (line, "amount", &pence))
     return FALSE;
+  signs->has_positive |= pence > 0;
+  signs->has_negative |= pence < 0;
   if (mentions (line, "brought-forward"))
     signs->brought_forward += (double)pence;
   else if (mentions (line, "contribution"))
@@ -194,38 +197,81 @@ find_payer (const SafeguardOfficeLine *line)
   return NULL;
 }
 
-static gboolean
-read_entry (SafeguardOfficeLine *line, gpointer data)
+/* Returns the field that has the row's amount, or NULL. @pence is negative for a refund. */
+static const char *
+read_amount (const SafeguardOfficeLine *line,
+             const Reading *reading,
+             gint64 *pence,
+             gboolean *is_income)
 {
-  const Reading *reading = data;
-  SafeguardYearEntry entry
-      = {safeguard_office_place (line, NULL), SAFEGUARD_ENTRY_SPENDING,
-         safeguard_office_get_text (line, "party"), safeguard_office_get_text (line, "purpose"),
-         safeguard_office_get_day (line, "day", NULL)};
-  const char *field = get_pence (line, "in", &entry.pence) && entry.pence != 0 ? "in"
-                      : get_pence (line, "out", &entry.pence)                  ? "out"
-                      : get_pence (line, "amount", &entry.pence)               ? "amount"
-                                                                               : NULL;
+  const char *field = get_pence (line, "in", pence) && *pence != 0 ? "in"
+                      : get_pence (line, "out", pence)             ? "out"
+                      : get_pence (line, "amount", pence)          ? "amount"
+                                                                   : NULL;
+  const char *purpose = safeguard_office_key (line->office, safeguard_office_get (line, "purpose"));
 
   if (field == NULL)
-    return safeguard_office_lacks (line, "amount", "amount");
+    return NULL;
+  *is_income = g_str_equal (field, "amount") ? read_direction (line, reading, pence)
+                                             : g_str_equal (field, "in");
 
-  gboolean is_income = g_str_equal (field, "amount") ? read_direction (line, reading, &entry.pence)
-                                                     : g_str_equal (field, "in");
   SafeguardBudgetSide marked
       = safeguard_office_find_marked_side (safeguard_office_get (line, field));
 
   /* A credit in spending is a refund, and so is a debit in income. */
   if (marked != SAFEGUARD_SIDE_UNKNOWN)
-    entry.pence
-        = (marked == SAFEGUARD_SIDE_INCOME) == is_income ? ABS (entry.pence) : -ABS (entry.pence);
-  if (is_income)
-    entry.kind = mentions (line, "brought-forward") ? SAFEGUARD_ENTRY_BROUGHT_FORWARD
-                 : mentions (line, "contribution")  ? SAFEGUARD_ENTRY_CONTRIBUTION
-                                                    : SAFEGUARD_ENTRY_OTHER_INCOME;
-  else if (entry.purpose != NULL)
-    g_hash_table_add (reading->spent_on,
-                      (gpointer)safeguard_office_key (line->office, entry.purpose));
+    *pence = (marked == SAFEGUARD_SIDE_INCOME) == *is_income ? ABS (*pence) : -ABS (*pence);
+  if (!*is_income && *purpose != '\0')
+    g_hash_table_add (reading->spent_on, (gpointer)purpose);
+
+  return field;
+}
+
+static void
+describe_row (const SafeguardOfficeLine *line, SafeguardMoneyRow *row, gpointer data)
+{
+  const Reading *reading = data;
+  const Signs *signs = g_hash_table_lookup (reading->signs, line->table);
+  gint64 pence;
+  gboolean is_income;
+  const char *field = read_amount (line, reading, &pence, &is_income);
+
+  if (field == NULL)
+    return;
+  *(is_income ? &row->in : &row->out) = pence;
+  /* A total can have both. */
+  if (g_str_equal (field, "in") && row->label != SAFEGUARD_LABEL_ORDINARY
+      && get_pence (line, "out", &pence))
+    row->out = pence;
+  row->has_side
+      = !g_str_equal (field, "amount")
+        || (signs->has_positive && signs->has_negative && !safeguard_office_has (line, "kind"));
+  if (is_income && !row->is_presumed && !safeguard_money_label_is_total (row->label)
+      && row->label != SAFEGUARD_LABEL_CLOSING && mentions (line, "brought-forward"))
+    row->label = SAFEGUARD_LABEL_OPENING;
+}
+
+static gboolean
+read_entry (SafeguardOfficeLine *line, gpointer reading)
+{
+  SafeguardYearEntry entry
+      = {safeguard_office_place (line, NULL), SAFEGUARD_ENTRY_SPENDING,
+         safeguard_office_get_text (line, "party"), safeguard_office_get_text (line, "purpose"),
+         line->row->opens_on > SAFEGUARD_SOME_DAY ? line->row->opens_on
+                                                  : safeguard_office_get_day (line, "day", NULL)};
+  gboolean is_income;
+
+  if (read_amount (line, reading, &entry.pence, &is_income) == NULL)
+    return safeguard_office_lacks (line, "amount", "amount");
+  if (line->row->opens_on != 0
+      || (entry.pence == 0 && is_income && mentions (line, "brought-forward")))
+    {
+      entry.kind = SAFEGUARD_ENTRY_BROUGHT_FORWARD;
+      entry.pence = is_income ? entry.pence : -entry.pence;
+    }
+  else if (is_income)
+    entry.kind = mentions (line, "contribution") ? SAFEGUARD_ENTRY_CONTRIBUTION
+                                                 : SAFEGUARD_ENTRY_OTHER_INCOME;
   if (entry.kind == SAFEGUARD_ENTRY_CONTRIBUTION && entry.party == NULL)
     entry.party = find_payer (line);
   if (entry.kind == SAFEGUARD_ENTRY_CONTRIBUTION && entry.party != NULL)
@@ -290,13 +336,35 @@ remove_breakdowns (SafeguardOffice *self, SafeguardOfficeTable *table)
   g_array_set_size (table->rows, n_kept);
 }
 
+/* Leaves only the rows that are payments, receipts or the balance brought forward. */
+static void
+select_rows (SafeguardOffice *self)
+{
+  g_autoptr (GHashTable) signs = g_hash_table_new_full (NULL, NULL, NULL, g_free);
+  g_autoptr (GHashTable) spent_on = g_hash_table_new (NULL, NULL);
+  Reading reading = {signs, spent_on};
+
+  safeguard_office_each (self, "fund", weigh_sign, signs);
+  for (guint i = 0; i < self->tables->len; i++)
+    if (safeguard_office_table_is (self->tables->pdata[i], "fund"))
+      {
+        safeguard_office_remove_totals (self, self->tables->pdata[i], describe_row, &reading);
+        safeguard_office_check_hidden_rows (self, self->tables->pdata[i]);
+        safeguard_office_check_fund_years (self, self->tables->pdata[i]);
+      }
+  g_hash_table_remove_all (spent_on);
+  safeguard_office_remove_balances (self, describe_row, &reading);
+}
+
 static void
 check_ledger (SafeguardOffice *self, SafeguardOfficeTable *table)
 {
-  safeguard_office_check_fund_years (self, table);
   if (safeguard_office_find_column (table, "day") == NULL)
     remove_breakdowns (self, table);
   check_unreadable (self, table);
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+    if (safeguard_office_has_actuals (column))
+      safeguard_office_check_unit (self, table, column, SAFEGUARD_UNIT_POUNDS);
 }
 
 void
@@ -306,6 +374,7 @@ safeguard_office_read_fund (SafeguardOffice *self)
   g_autoptr (GHashTable) spent_on = g_hash_table_new (NULL, NULL);
   g_autoptr (GArray) sources = g_array_new (FALSE, FALSE, sizeof (SafeguardFundSource));
 
+  select_rows (self);
   for (guint i = 0; i < self->tables->len; i++)
     if (safeguard_office_table_is (self->tables->pdata[i], "fund"))
       check_ledger (self, self->tables->pdata[i]);

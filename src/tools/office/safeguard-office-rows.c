@@ -131,6 +131,21 @@ is_total (const SafeguardOfficeTable *table, const SafeguardOfficeRow *row, cons
                  && !safeguard_office_table_is (table, "figures")));
 }
 
+/* Whether a ledger's row has money that was received or spent. */
+static gboolean
+has_money (const SafeguardOfficeTable *table, const SafeguardOfficeRow *row)
+{
+  gint64 pence;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+    if (safeguard_office_table_is (table, "fund") && safeguard_office_has_actuals (column)
+        && safeguard_office_read_pence (safeguard_office_cell (row, column->index), &pence)
+        && pence != 0)
+      return TRUE;
+
+  return FALSE;
+}
+
 /* Whether it is a key such as "Green | Complete" below a register: separate, short and without a
  * date. */
 static gboolean
@@ -195,12 +210,14 @@ safeguard_office_tidy_rows (SafeguardOffice *self, SafeguardOfficeTable *table)
         continue;
 
       const char *text = row->cells[first->index];
+      /* Whether such a row is a total or a balance depends on the arithmetic. */
+      gboolean is_money = has_money (table, row);
 
       if (table->kind == NULL && n > 1)
         note_key (self, table, row);
       if (above != NULL && !is_apart && continue_row (self, table, row, above))
         last_record = row->number;
-      else if (n == 1 && !is_record_alone (table, first, text, !is_apart)
+      else if (n == 1 && !is_money && !is_record_alone (table, first, text, !is_apart)
                && !has_unreadable_amount (self, table, row, text))
         {
           /* A group's name, and below it the day of its meeting. */
@@ -210,7 +227,8 @@ safeguard_office_tidy_rows (SafeguardOffice *self, SafeguardOfficeTable *table)
                           : text;
           was_section = TRUE;
         }
-      else if (above != NULL && table->kind != NULL && is_apart && is_key (table, row, n, usual))
+      else if (above != NULL && table->kind != NULL && is_apart && !(is_money && n == 1)
+               && is_key (table, row, n, usual))
         {
           if (!was_key)
             safeguard_office_remark (
@@ -220,14 +238,15 @@ safeguard_office_tidy_rows (SafeguardOffice *self, SafeguardOfficeTable *table)
           note_key (self, table, row);
           was_key = TRUE;
         }
-      else if (!is_total (table, row, text))
+      else if (is_money || !is_total (table, row, text))
         {
           SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
             if (above != NULL && is_ditto (safeguard_office_cell (row, column->index)))
               row->cells[column->index] = safeguard_office_cell (above, column->index);
           row->section = section;
+          row->looks_like_sum = is_money && (n == 1 || is_total (table, row, text));
           g_array_append_vals (table->rows, row, 1);
-          last_record = row->number;
+          last_record = row->looks_like_sum ? last_record : row->number;
           was_key = was_section = FALSE;
         }
       last = row->number;

@@ -27,6 +27,7 @@ safeguard_office_sheet_free (SafeguardOfficeSheet *sheet)
   g_hash_table_unref (sheet->legend);
   g_hash_table_unref (sheet->held);
   g_clear_pointer (&sheet->formatting, safeguard_formatting_unref);
+  g_clear_pointer (&sheet->display, safeguard_sheet_display_unref);
   g_free (sheet);
 }
 
@@ -241,6 +242,8 @@ safeguard_office_add_packed_sheet (SafeguardOffice *self,
 
   SafeguardOfficeSheet *sheet = add_sheet (self, at, extract, is_alone);
 
+  if (from->display != NULL)
+    sheet->display = safeguard_sheet_display_ref (from->display);
   if (from->formatting != NULL)
     {
       sheet->formatting = safeguard_formatting_ref (from->formatting);
@@ -266,7 +269,7 @@ add_workbook (SafeguardOffice *self, const char *name, GBytes *bytes, GError **e
     n_visible += !((const SafeguardSheet *)sheets->pdata[i])->is_hidden;
   for (guint i = 0; i < sheets->len && self->refusal == NULL; i++)
     {
-      const SafeguardSheet *sheet = sheets->pdata[i];
+      SafeguardSheet *sheet = sheets->pdata[i];
       SafeguardCellPlace at = {name, safeguard_office_keep (self, sheet->name)};
 
       if (sheet->is_hidden)
@@ -276,6 +279,8 @@ add_workbook (SafeguardOffice *self, const char *name, GBytes *bytes, GError **e
             safeguard_office_omit (self, at, FALSE, "this sheet is hidden, so it is left out");
           continue;
         }
+      if (sheet->display == NULL)
+        sheet->display = safeguard_sheet_display_new ();
 
       g_autoptr (GError) cause = NULL;
       g_autoptr (GBytes) cells = safeguard_workbook_read_sheet (workbook, sheet, &cause);

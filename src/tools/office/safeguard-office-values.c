@@ -2,6 +2,8 @@
 /* Numbers, references and marks as people type them. */
 #include "safeguard-office-words-private.h"
 
+#include "safeguard-sum-private.h"
+
 #include <string.h>
 
 #define DIGITS "0123456789"
@@ -71,8 +73,10 @@ safeguard_office_is_number (const char *text)
   return at[strspn (at, "%)* ")] == '\0';
 }
 
-gboolean
-safeguard_office_read_signed (const char *text, double *number)
+/* A minus sign or a pair of brackets makes a number negative. Returns FALSE if its sign is not
+ * clear, as in "(+120)". */
+static gboolean
+read_signed (const char *text, double *number)
 {
   if (!safeguard_office_is_number (text))
     return FALSE;
@@ -96,6 +100,59 @@ safeguard_office_read_signed (const char *text, double *number)
   if (!is_negative && strpbrk (marks->str, "()-") != NULL)
     return FALSE;
   *number = is_negative ? -size : size;
+
+  return TRUE;
+}
+
+/* A comma can be a decimal point, as in "1250,50". In "£12,50" or "12,5000" it is more likely to be
+ * a typo for thousands. */
+static gboolean
+has_misplaced_comma (const char *text)
+{
+  const char *comma = strrchr (text, ',');
+  gsize n_after = comma != NULL ? strspn (comma + 1, DIGITS) : 3;
+
+  if (n_after == 3 || strspn (strpbrk (text, DIGITS), DIGITS) > 3)
+    return FALSE;
+
+  return n_after == 4 || strstr (text, "£") != NULL;
+}
+
+gboolean
+safeguard_office_read_pounds (const char *text, double *pounds)
+{
+  if (strpbrk (text, DIGITS) == NULL || strpbrk (text, "%/<>") != NULL)
+    return FALSE;
+
+  gsize length = strlen (text);
+  gboolean is_thousands = g_ascii_tolower (text[length - 1]) == 'k';
+  g_autofree char *number = g_strndup (text, length - (is_thousands ? 1 : 0));
+  SafeguardPounds exact;
+
+  if (safeguard_pounds_parse (number, &exact, NULL))
+    *pounds = (double)exact.pence / 100;
+  else if (has_misplaced_comma (number) || !read_signed (number, pounds))
+    return FALSE;
+  *pounds *= is_thousands ? 1000 : 1;
+
+  return TRUE;
+}
+
+gboolean
+safeguard_office_read_pence (const char *text, gint64 *pence)
+{
+  SafeguardPounds exact;
+  double pounds;
+
+  if (strpbrk (text, DIGITS) == NULL)
+    return FALSE;
+  if (safeguard_pounds_parse (text, &exact, NULL))
+    *pence = exact.pence;
+  /* A workbook stores 9279.14 as 9279.139999999999. */
+  else if (safeguard_office_read_pounds (text, &pounds) && ABS (pounds) < 1e12)
+    *pence = (gint64)(pounds * 100 + (pounds < 0 ? -0.5 : 0.5));
+  else
+    return FALSE;
 
   return TRUE;
 }

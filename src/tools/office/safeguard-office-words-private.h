@@ -140,9 +140,10 @@ SafeguardReviewDecision safeguard_office_read_review_decision (const char *text)
 guint safeguard_office_read_numbers (const char *text, double *numbers, guint most);
 /* Whether it is a number with at most a sign, a currency, "<" or "%". */
 gboolean safeguard_office_is_number (const char *text);
-/* Reads such a number. A minus sign or a pair of brackets makes it negative. Returns FALSE if its
- * sign is not clear, as in "-> 120" or "(+120)". */
-gboolean safeguard_office_read_signed (const char *text, double *number);
+/* Reads "1,200", "(£300)" or "12.5k". Returns FALSE if @text is not one amount in pounds. */
+gboolean safeguard_office_read_pounds (const char *text, double *pounds);
+/* The same, to the nearest penny. */
+gboolean safeguard_office_read_pence (const char *text, gint64 *pence);
 /* The first number, or NOT_COUNTED if it is missing, negative or not whole. */
 int safeguard_office_read_count (const char *text);
 /* The length of a leading reference such as "A01", "12" or "QA-25/3", or 0. */

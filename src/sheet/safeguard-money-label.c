@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Recognises the words for a total or a balance in a row of money. */
+#include "safeguard-money-rows-private.h"
+
+#include <string.h>
+
+/* These match "Balance b/f" or "Brought forward", but not "Conference brought forward to May". */
+#define SUBJECT                                                                                    \
+  "(^[\\W\\d]*|\\b(bal|balances?|surplus|deficit|underspend|overspend|reserves?|total"             \
+  "|amount|funds?|cash|year)[\\W\\d]+)"
+#define BROUGHT "(br?ought\\W+(forward|fwd|down)|b/(f|fwd|d)|bfwd)\\b"
+#define CARRIED "((carried|carry)\\W+(forward|fwd|down|over)|c/(f|fwd|d)|cfwd)\\b"
+#define BALANCE "\\bbal(ance)?\\b"
+
+/* The first pattern that matches decides. */
+static const struct
+{
+  SafeguardMoneyLabel label;
+  const char *pattern;
+} labels[] = {
+    {SAFEGUARD_LABEL_OPENING, SUBJECT "(" BROUGHT "|" CARRIED "\\W+from\\b)|\\bopening\\W+" BALANCE
+                                      "|" BALANCE "\\W+(bf|b\\W+f(wd)?|forward|fwd)\\b"},
+    {SAFEGUARD_LABEL_CLOSING,
+     SUBJECT CARRIED "|\\bclosing\\W+" BALANCE "(?!\\W+of\\b)|" BALANCE "\\W+(cf|c\\W+f(wd)?)\\b"},
+    {SAFEGUARD_LABEL_TOTAL, "^\\W*((grand|sub)\\W*)?totals?\\W*$|^(sum|overall)$"},
+    {SAFEGUARD_LABEL_BALANCE, "^\\W*" BALANCE "\\W*($|(at|as at|as of|remaining|left|in hand)\\b)"},
+    {SAFEGUARD_LABEL_NAMED_TOTAL, "(?<!\\bin )\\b(sub)?totals?\\b"},
+};
+
+/* Every cell of a ledger is tried, and few have any of the patterns' words. */
+static gboolean
+may_match (const char *text)
+{
+  static const char *const parts[]
+      = {"total", "bal", "ought", "carr", "b/", "c/", "bfwd", "cfwd", "sum", "overall"};
+
+  for (; *text != '\0'; text++)
+    for (guint i = 0; g_ascii_isalpha (*text) && i < G_N_ELEMENTS (parts); i++)
+      if ((*text | 0x20) == *parts[i]
+          && g_ascii_strncasecmp (text, parts[i], strlen (parts[i])) == 0)
+        return TRUE;
+
+  return FALSE;
+}
+
+SafeguardMoneyLabel
+safeguard_money_label_read (const char *text)
+{
+  static GRegex *patterns[G_N_ELEMENTS (labels)];
+
+  if (!may_match (text))
+    return SAFEGUARD_LABEL_ORDINARY;
+  for (guint i = 0; i < G_N_ELEMENTS (labels); i++)
+    {
+      if (g_once_init_enter (&patterns[i]))
+        g_once_init_leave (&patterns[i],
+                           g_regex_new (labels[i].pattern, G_REGEX_CASELESS, 0, NULL));
+      if (g_regex_match (patterns[i], text, 0, NULL))
+        return labels[i].label;
+    }
+
+  return SAFEGUARD_LABEL_ORDINARY;
+}

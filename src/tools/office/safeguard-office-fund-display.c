@@ -1,0 +1,183 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Asks about money that a sheet shows in another unit, or hides. */
+#include "safeguard-office-budget-private.h"
+
+#include <string.h>
+
+static gboolean
+has_amount (const SafeguardOfficeRow *row, const SafeguardOfficeColumn *column)
+{
+  double pounds;
+
+  return safeguard_office_read_pounds (safeguard_office_cell (row, column->index), &pounds)
+         && ABS (pounds) > 0;
+}
+
+static gboolean
+has_money (const SafeguardOfficeTable *table, const SafeguardOfficeRow *row)
+{
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+    if ((safeguard_office_has_actuals (column) || safeguard_office_column_is (column, "budget")
+         || safeguard_office_column_is (column, "invoiced"))
+        && has_amount (row, column))
+      return TRUE;
+
+  return FALSE;
+}
+
+/* --- units */
+
+SafeguardMoneyUnit
+safeguard_office_find_unit (const SafeguardOfficeTable *table, const SafeguardOfficeColumn *column)
+{
+  const SafeguardOfficeColumn *labels = safeguard_office_find_column (table, "purpose");
+  SafeguardMoneyUnit unit = safeguard_money_unit_read (column->heading);
+
+  if (unit == SAFEGUARD_UNIT_POUNDS)
+    unit = safeguard_money_unit_read (column->top);
+  for (guint i = 0; unit == SAFEGUARD_UNIT_POUNDS && i < table->titles->len; i++)
+    unit = safeguard_money_unit_read (table->titles->pdata[i]);
+  if (unit == SAFEGUARD_UNIT_POUNDS && labels != NULL)
+    unit = safeguard_money_unit_read (labels->heading);
+  /* A note among a budget's lines, such as "All figures in £000", has no amount. */
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+    if (unit == SAFEGUARD_UNIT_POUNDS && labels != NULL
+        && *safeguard_office_cell (row, column->index) == '\0' && !has_money (table, row))
+      unit = safeguard_money_unit_read (safeguard_office_cell (row, labels->index));
+
+  return unit;
+}
+
+SafeguardMoneyUnit
+safeguard_office_find_cell_unit (const SafeguardOfficeTable *table,
+                                 const SafeguardOfficeRow *row,
+                                 guint column,
+                                 SafeguardMoneyUnit unit)
+{
+  /* "£12k" has its own. */
+  if (strpbrk (safeguard_office_cell (row, column), "kK") != NULL)
+    return SAFEGUARD_UNIT_POUNDS;
+
+  return safeguard_money_unit_of_cell (
+      unit, safeguard_sheet_display_get_style (table->sheet->display, row->number, column + 1));
+}
+
+static const char *
+name_sheet (SafeguardOffice *self, const SafeguardOfficeSheet *sheet)
+{
+  return safeguard_office_key (
+      self, sheet->is_alone || sheet->sheet == NULL
+                ? sheet->stem
+                : safeguard_office_print (self, "%s %s", sheet->stem, sheet->sheet));
+}
+
+static void
+ask_unit (const SafeguardOfficeLine *line,
+          const SafeguardOfficeColumn *column,
+          SafeguardMoneyUnit unit)
+{
+  SafeguardOffice *self = line->office;
+  const char *name = safeguard_money_unit_get_name (unit);
+  const char *subject
+      = safeguard_office_print (self, "%s in %s", name, name_sheet (self, line->table->sheet));
+  SafeguardCellPlace at = safeguard_office_place_in (line, column);
+  g_autoptr (GPtrArray) answers = g_ptr_array_new ();
+
+  if (g_strcmp0 (safeguard_office_get_mapped (self, "money", subject), "pounds") == 0)
+    return;
+  g_ptr_array_add (answers, (gpointer) "they are in pounds");
+  g_ptr_array_add (answers, (gpointer)safeguard_office_print (self, "money %s = pounds", subject));
+  safeguard_office_warn (
+      self, at,
+      safeguard_office_print (
+          self, "a heading or format shows amounts in %s, but they are read as pounds", name));
+  safeguard_office_ask_about_money (
+      self, at,
+      safeguard_office_print (
+          self,
+          "Amounts seem to be in %s, and I did not convert them. Change them "
+          "and their heading or format to pounds. Or can you confirm that they are in pounds?",
+          name),
+      answers);
+}
+
+void
+safeguard_office_check_unit (SafeguardOffice *self,
+                             SafeguardOfficeTable *table,
+                             const SafeguardOfficeColumn *column,
+                             SafeguardMoneyUnit converted)
+{
+  SafeguardMoneyUnit usual = safeguard_office_find_unit (table, column);
+  gboolean is_asked[SAFEGUARD_UNIT_FOREIGN + 1] = {[SAFEGUARD_UNIT_POUNDS] = TRUE};
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+    {
+      SafeguardMoneyUnit unit = safeguard_office_find_cell_unit (table, row, column->index, usual);
+
+      if (is_asked[unit] || (unit == converted && unit == usual) || !has_amount (row, column))
+        continue;
+      ask_unit (&(SafeguardOfficeLine){self, table, row}, column, unit);
+      is_asked[unit] = TRUE;
+    }
+}
+
+/* --- hidden rows */
+
+gboolean
+safeguard_office_is_hidden (const SafeguardOfficeTable *table, const SafeguardOfficeRow *row)
+{
+  return table->sheet->display != NULL
+         && safeguard_sheet_display_hides_row (table->sheet->display, row->number);
+}
+
+static void
+remove_hidden_rows (SafeguardOffice *self, SafeguardOfficeTable *table, guint n_with_money)
+{
+  const char *rows
+      = safeguard_office_print (self, "%u hidden row%s", n_with_money, n_with_money > 1 ? "s" : "");
+  guint n_kept = 0;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+    if (!safeguard_office_is_hidden (table, row) || !has_money (table, row))
+      g_array_index (table->rows, SafeguardOfficeRow, n_kept++) = *row;
+  g_array_set_size (table->rows, n_kept);
+  safeguard_office_omit_briefly (
+      self, safeguard_office_table_place (table, NULL), rows,
+      safeguard_office_print (self, "%s %s left out, as " SAFEGUARD_YEAR_MAPPING " says", rows,
+                              n_with_money > 1 ? "are" : "is"));
+}
+
+void
+safeguard_office_check_hidden_rows (SafeguardOffice *self, SafeguardOfficeTable *table)
+{
+  SafeguardCellPlace at = safeguard_office_table_place (table, NULL);
+  guint n = 0;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+    if (safeguard_office_is_hidden (table, row) && has_money (table, row) && n++ == 0)
+      at.row = row->number;
+  if (n == 0)
+    return;
+
+  const char *subject
+      = safeguard_office_print (self, "hidden rows in %s", name_sheet (self, table->sheet));
+  const char *answer = safeguard_office_get_mapped (self, "money", subject);
+  g_autoptr (GPtrArray) answers = g_ptr_array_new ();
+
+  if (g_strcmp0 (answer, "read") == 0)
+    return;
+  if (g_strcmp0 (answer, "leave out") == 0)
+    {
+      remove_hidden_rows (self, table, n);
+      return;
+    }
+  g_ptr_array_add (answers, (gpointer) "yes, count them: they are only folded away");
+  g_ptr_array_add (answers, (gpointer)safeguard_office_print (self, "money %s = read", subject));
+  g_ptr_array_add (answers, (gpointer) "no, count only the rows that are shown");
+  g_ptr_array_add (answers,
+                   (gpointer)safeguard_office_print (self, "money %s = leave-out", subject));
+  safeguard_office_ask_about_money (self, at,
+                                    "Some rows with money are hidden or filtered out, and I "
+                                    "counted them. Do they belong to the fund?",
+                                    answers);
+}
