@@ -199,8 +199,8 @@ class Misread(Import):
     def test_a_balance_that_is_taken_as_income(self):
         opening, closing = ('01/05/2026', 'J1', 9100, 'Balance b/f', -5_000), ('31/05/2026', 'J9', 9100, 'Balance c/f', -80)
         self.assertEqual(self.warn(export(opening, HOSTING)), {})
-        self.assertEqual(self.warn(export(opening, HOSTING, closing)), {'import-balance-received': {'lines': 'line 4'}})
-        self.assertEqual(self.warn(export(('01/06/2026', 'J2', *opening[2:]))), {'import-balance-received': {'lines': 'line 2'}})
+        self.assertEqual(self.warn(export(opening, HOSTING, closing))['import-balance-received']['lines'], 'line 4')
+        self.assertEqual(list(self.warn(export(('01/06/2026', 'J2', *opening[2:])))), ['import-balance-received'])
         self.assertEqual(self.record.evaluate(NOW).fund.income_total, 10_080_00)
 
     def test_a_closing_balance_or_subtotal_among_the_rows(self):

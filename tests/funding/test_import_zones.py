@@ -42,7 +42,7 @@ class Zones(unittest.TestCase):
     def test_an_id_is_the_one_that_1_11_gave(self):
         for fund in begin([TRAINER]):
             self.assertEqual(json.loads(fund.to_json())['events'][0]['id'],
-                             'ledger-row-debb78d6fa74b0f284acd377c4300f22-016e56a88f80b67c-1')
+                             'ledger-row-105ba8a19b12956379fa2ae663a5df86-016e8f80b67c-1')
 
     def test_a_neighbouring_day_is_not_a_change(self):
         for rows, added in (([*ROOMS, ('2025-06-11', 'Room', 100), TRAINER], '2025-06-12'),

@@ -353,7 +353,7 @@ def amount_in_import(spelling, form):
 
 def read_year(name, on=ON):
     year = safeguard.Year(name, on=str(on))
-    warnings = [row['says'] for row in year.table('faults') if row['kind'] not in ('not recorded', 'read as')]
+    warnings = [row['says'] for row in year.table('faults') if row['kind'] not in ('not recorded', 'unclear')]
     return year, warnings + [issue['message'] for issue in year.issues] + ['provisional'] * year.provisional
 
 
