@@ -23,7 +23,9 @@ static const struct
     {SAFEGUARD_LABEL_CLOSING,
      SUBJECT CARRIED "|\\bclosing\\W+" BALANCE "(?!\\W+of\\b)|" BALANCE "\\W+(cf|c\\W+f(wd)?)\\b"},
     {SAFEGUARD_LABEL_TOTAL, "^\\W*((grand|sub)\\W*)?totals?\\W*$|^(sum|overall)$"},
-    {SAFEGUARD_LABEL_BALANCE, "^\\W*" BALANCE "\\W*($|(at|as at|as of|remaining|left|in hand)\\b)"},
+    {SAFEGUARD_LABEL_BALANCE,
+     "^\\W*" BALANCE "\\W*($|(at|as at|as of|remaining|left|in hand)\\b)"
+     "|^\\W*((surplus|deficit|underspend|overspend)\\W*)+(for the year)?$"},
     {SAFEGUARD_LABEL_NAMED_TOTAL, "(?<!\\bin )\\b(sub)?totals?\\b"},
 };
 
@@ -32,7 +34,8 @@ static gboolean
 may_match (const char *text)
 {
   static const char *const parts[]
-      = {"total", "bal", "ought", "carr", "b/", "c/", "bfwd", "cfwd", "sum", "overall"};
+      = {"total", "bal", "ought",   "carr",    "b/",    "c/",     "bfwd",
+         "cfwd",  "sum", "surplus", "deficit", "spend", "overall"};
 
   for (; *text != '\0'; text++)
     for (guint i = 0; g_ascii_isalpha (*text) && i < G_N_ELEMENTS (parts); i++)

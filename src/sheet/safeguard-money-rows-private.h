@@ -11,7 +11,7 @@ typedef enum
   SAFEGUARD_LABEL_ORDINARY,
   SAFEGUARD_LABEL_MISSING,     /* the row has only amounts */
   SAFEGUARD_LABEL_NAMED_TOTAL, /* "Staffing Total", but also "Total Office Supplies" */
-  SAFEGUARD_LABEL_BALANCE,     /* "Balance" or "Balance at 30 June" */
+  SAFEGUARD_LABEL_BALANCE,     /* "Balance", "Balance at 30 June" or "Surplus" */
   SAFEGUARD_LABEL_TOTAL,       /* "Total" or "Grand total" */
   SAFEGUARD_LABEL_CLOSING,     /* "Balance c/f" */
   SAFEGUARD_LABEL_OPENING,     /* "Balance b/f" */

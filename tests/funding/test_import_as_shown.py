@@ -197,7 +197,8 @@ class Misread(Import):
                 self.assertEqual(list(self.warn(export(row, HOSTING, PAY))), ['import-balance-spent'] * warns)
 
     def test_a_balance_that_is_taken_as_income(self):
-        opening, closing = ('01/05/2026', 'J1', 9100, 'Balance b/f', -5_000), ('31/05/2026', 'J9', 9100, 'Balance c/f', -80)
+        opening = '01/05/2026', 'J1', 9100, 'Balance b/f', -5_000
+        closing = '31/05/2026', 'J9', 9100, 'Balance c/f', -80
         self.assertEqual(self.warn(export(opening, HOSTING)), {})
         self.assertEqual(self.warn(export(opening, HOSTING, closing))['import-balance-received']['lines'], 'line 4')
         self.assertEqual(list(self.warn(export(('01/06/2026', 'J2', *opening[2:])))), ['import-balance-received'])
@@ -215,16 +216,19 @@ class Misread(Import):
                 self.assertEqual(sum(self.spent().values()), 9_225 + pounds)
 
     def test_a_unit_that_is_not_converted(self):
-        for heading, unit in (('Amount (£000)', 'thousands of pounds'), ('£m', 'millions of pounds'), ('Pence', 'pence'),
-                              ('Amount EUR', 'another currency'), ('Amount (£)', None), ('GBP value of EUR', None)):
+        for heading, unit in (('Amount (£000)', 'thousands of pounds'), ('£m', 'millions of pounds'),
+                              ('Pence', 'pence'), ('Amount EUR', 'another currency'), ('Amount (£)', None),
+                              ('GBP value of EUR', None)):
             self.setUp()
             warnings = self.warn(export(HOSTING, PAY, headings=(*HEADINGS[:4], heading)),
                                  columns={**MAPPING['columns'], 'amount': heading})
-            self.assertEqual(warnings, {'import-unit-not-converted': {'lines': 'lines 2, 3', 'unit': unit}} if unit else {})
+            self.assertEqual(warnings,
+                             {'import-unit-not-converted': {'lines': 'lines 2, 3', 'unit': unit}} if unit else {})
             self.assertEqual(self.spent(), SPENT)
 
     def test_a_code_that_is_shown_with_decimals(self):
-        book, file = openpyxl.load_workbook(io.BytesIO(workbook(May=[HEADINGS, (*PAY[:2], 1000.1, *PAY[3:])]))), io.BytesIO()
+        book = openpyxl.load_workbook(io.BytesIO(workbook(May=[HEADINGS, (*PAY[:2], 1000.1, *PAY[3:])])))
+        file = io.BytesIO()
         book['May']['C2'].number_format = '0.00'
         book.save(file)
         self.assertEqual(self.warn(file.getvalue(), rules=[{'when': {'code': '1000.10'}, 'then': STAFFING}, RULES[-1]]),

@@ -34,9 +34,10 @@ def begin(rows, **changes):
 
 class Zones(unittest.TestCase):
     def test_dates(self):
-        for day, time, expected in (('2025-03-31', UTC, '2025-04-01'), ('2025-12-31', UTC, '2025-12-31'),
-                                    ('2025-03-31', ' 19:00:00-04:00', '2025-04-01'), ('2025-04-01', 'T23:30:00', '2025-04-01'),
-                                    ('2025-04-01', ' 13:00-14:00', '2025-04-01'), ('2025-04-01', 'T00:00:00+02:00', '2025-04-01')):
+        for day, time, expected in (
+                ('2025-03-31', UTC, '2025-04-01'), ('2025-12-31', UTC, '2025-12-31'),
+                ('2025-03-31', ' 19:00:00-04:00', '2025-04-01'), ('2025-04-01', 'T23:30:00', '2025-04-01'),
+                ('2025-04-01', ' 13:00-14:00', '2025-04-01'), ('2025-04-01', 'T00:00:00+02:00', '2025-04-01')):
             self.assertEqual(take(AREA.create('fund'), [(day, 'Room', 100)], time), ([expected], 0))
 
     def test_an_id_is_the_one_that_1_11_gave(self):
@@ -52,7 +53,8 @@ class Zones(unittest.TestCase):
 
     def test_a_changed_row_gets_its_warning(self):
         for identity in {}, {'identity': ['description']}:
-            for parts in ([('Trainer fee', 700)], [('Trainer', 750)], [('Trainer', 0)], [('Day 1', 300), ('Day 2', 400)]):
+            for parts in ([('Trainer fee', 700)], [('Trainer', 750)], [('Trainer', 0)],
+                          [('Day 1', 300), ('Day 2', 400)]):
                 for others in ROOMS, []:
                     for fund in begin([*ROOMS, TRAINER], **identity):
                         with self.subTest(parts, **identity):

@@ -60,7 +60,8 @@ class Totals(Case):
         for name, text, left_out in (
                 ('as Excel writes them', f'{PAY},,Staffing Total,25400\n{VENUE},,Training Total,1300\n'
                  ',,Grand Total,26700\n', [4, 6, 7]),
-                ('dated', f'{PAY}29/05/2026,Total for staffing,,25400\n{VENUE}31/05/2026,Training total,,1300\n', [4, 6]),
+                ('dated', f'{PAY}29/05/2026,Total for staffing,,25400\n{VENUE}31/05/2026,Training total,,1300\n',
+                 [4, 6]),
                 ('above their rows', f',,Staffing Total,25400\n{PAY},,Training Total,1300\n{VENUE}', [2, 5]),
                 ('after other rows', f'{VENUE}{PAY},,Staffing subtotal,25400\n', [5]),
                 ('in the column of dates', f'{PAY}{VENUE}May total,,,26700\n', [5]),
@@ -73,7 +74,8 @@ class Totals(Case):
 
     def test_totals_of_both_sides(self):
         for total in (',Quarter 1 total,50000,3000', ',,50000,3000', '30/06/2026,Total,50000,3000',
-                      ',Income total,50000,\n,Spending total,,3000', ',Net total,47000,'):
+                      ',Income total,50000,\n,Spending total,,3000', ',Net total,47000,',
+                      'Total,,50000,3000\nSurplus/(deficit),,47000,'):
             with self.subTest(total):
                 self.check_certain({'fund.csv': HEAD + BOOK + total + '\n'}, (0, 50000, 3000))
 
@@ -204,8 +206,8 @@ class AsShown(Case):
             yield {f'expenditure.{ending}': content}
 
     def test_hidden_money_has_one_question(self):
-        for table in (make_ledger(), make_ledger() + [['', 'Total', 40000]], make_ledger() + [['', 'May total', 124000]],
-                      make_budget()):
+        for table in (make_ledger(), make_ledger() + [['', 'Total', 40000]],
+                      make_ledger() + [['', 'May total', 124000]], make_budget()):
             for files in self.save(table, hidden=[3]):
                 with self.subTest(list(files), last=table[-1]):
                     self.check_asked(files, (0, 0, 124000), (0, 0, 40000))

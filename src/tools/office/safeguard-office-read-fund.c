@@ -232,8 +232,8 @@ describe_row (const SafeguardOfficeLine *line, SafeguardMoneyRow *row, gpointer 
 {
   const Reading *reading = data;
   const Signs *signs = g_hash_table_lookup (reading->signs, line->table);
-  gint64 pence;
-  gboolean is_income;
+  gint64 pence = 0;
+  gboolean is_income = FALSE;
   const char *field = read_amount (line, reading, &pence, &is_income);
 
   if (field == NULL)
@@ -259,7 +259,7 @@ read_entry (SafeguardOfficeLine *line, gpointer reading)
          safeguard_office_get_text (line, "party"), safeguard_office_get_text (line, "purpose"),
          line->row->opens_on > SAFEGUARD_SOME_DAY ? line->row->opens_on
                                                   : safeguard_office_get_day (line, "day", NULL)};
-  gboolean is_income;
+  gboolean is_income = FALSE;
 
   if (read_amount (line, reading, &entry.pence, &is_income) == NULL)
     return safeguard_office_lacks (line, "amount", "amount");

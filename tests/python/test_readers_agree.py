@@ -182,7 +182,8 @@ TABLES = [
     ('a subtotal', '', SPENT + [('Sub-total', '40000', 'bare'), ('Printing', '700')], 4070000),
     ('a total that names its heading', '', SPENT + [('Cost centre total', '40000', 'bare')], 4000000),
     ('subtotals as Excel writes them', '', [SPENT[0], ('Staffing Total', '38000', 'bare'), SPENT[1],
-                                            ('Training Total', '2000', 'bare'), ('Grand Total', '40000', 'bare')], 4000000),
+                                            ('Training Total', '2000', 'bare'),
+                                            ('Grand Total', '40000', 'bare')], 4000000),
     ('a balance carried forward', '', SPENT + [('Balance c/f', '40000')], 4000000),
     ('a closing balance', '', SPENT + [('Closing balance', '40000')], 4000000),
     ('a subtotal above its rows', '', [('Cost centre total', '40000', 'bare'), *SPENT], 4000000),
@@ -310,7 +311,8 @@ def date_in_handle(spelling, form):
 
 def amount_in_simple_file(spelling, form):
     entry = {'type': 'spent', 'at': str(DAY), 'heading': 'training', 'pence': spelling.cell}
-    answer = safeguard.ask('fund-statement', policy='rutland', model=True, on=ON, year='2025-26', input={'entries': [entry]})
+    answer = safeguard.ask('fund-statement', policy='rutland', model=True, on=ON, year='2025-26',
+                           input={'entries': [entry]})
     return answer['result']['expenditure_total'], []
 
 
@@ -510,7 +512,8 @@ INPUTS = {'date': DATES, 'amount': AMOUNTS, 'table': TABLES}
 
 def fits(kind, given, form):
     if kind == 'table':
-        return form == 'xlsx' or not any(isinstance(row[1], Number) or {'hidden', 'struck'} & set(row[2:]) for row in given[2])
+        return form == 'xlsx' or not any(isinstance(row[1], Number) or {'hidden', 'struck'} & set(row[2:])
+                                         for row in given[2])
     if isinstance(given.cell, Number):
         return form == 'xlsx'
     return form != POUND_SIGN[0] or '£' in given.cell
