@@ -201,5 +201,42 @@ class LeftOverEvents(unittest.TestCase):
             record.retract('e2', 'Mistake')
 
 
+class UrgentStepsAtClosure(unittest.TestCase):
+    ASSESSED, ENDED = ('risk-assessed', {'risk': 'medium'}), ('reviews-ended', {'reason': 'The family has moved'})
+    IMPORTED = 'imported', {'stage': 'work', 'at': '2026-12-24'}
+    WITHDRAWN = 'withdrawn', {'reason': 'The family has moved'}
+
+    def test_an_unrecorded_one_is_named(self):
+        for name, events, step in (
+                ('complex-safeguarding', (self.ASSESSED, self.ENDED), 'social-care-informed'),
+                ('marac', (self.WITHDRAWN,), 'marac-referral-made'),
+                ('missing-education', ('child-located',), 'safety-considered'),
+                ('missing-education', (self.IMPORTED, 'school-age-ended'), 'safety-considered')):
+            with self.subTest(name=name, events=events):
+                record = process(name, *events)
+                result = record.evaluate()
+                [item] = result.ended_undone
+                self.assertEqual((result.status, item.id, item.state), ('closed', step, 'not-recorded'))
+                self.assertEqual(item.ended_by, list(record.current_events)[-1].id)
+                self.assertTrue(any(item.name in notice for notice in result.summary.notices))
+
+    def test_nothing_else_is_named(self):
+        for name, events in (('complex-safeguarding', ('social-care-informed', self.ENDED)),
+                             ('complex-safeguarding', (self.ENDED, 'social-care-informed')),
+                             ('marac', ('marac-held', self.WITHDRAWN)),
+                             ('marac', ('safety-plan-checked',)),
+                             ('encompass', ('support-offered',)),
+                             ('training', (('training-cancelled', {'reason': 'No room'}),))):
+            with self.subTest(name=name, events=events):
+                result = not_empty(process(name, *events).evaluate())
+                self.assertEqual((result.status, list(result.ended_undone)), ('closed', []))
+
+    def test_retracting_the_closure_brings_it_back(self):
+        record = process('marac')
+        record.retract(record.add(*self.WITHDRAWN), 'Entered in error')
+        self.assertIn('marac-referral-made', to_do(record))
+        self.assertEqual(list(record.evaluate().ended_undone), [])
+
+
 if __name__ == '__main__':
     unittest.main()

@@ -24,6 +24,8 @@ gboolean safeguard_milestone_can_end (const SafeguardMilestone *self,
                                       const SafeguardItemParts *item);
 /* Marks @item as not recorded, unless it was done or another event ended it. */
 void safeguard_milestone_end (const SafeguardMilestone *self, SafeguardChecklistItem *item);
+/* Adds a notice that names the checklist's @items, unless there are none. */
+void safeguard_milestone_name_undone (SafeguardPlan *plan, const GPtrArray *items);
 
 /* A step that is not recorded is not a breach. This removes the overdue clocks of such steps from
  * the result's parts. Call it last in evaluate(). */

@@ -6,6 +6,10 @@
 #include "safeguard-clock-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-step-wording-private.h"
+#include "safeguard-join-private.h"
+
+/* The notice about undone tasks counts any further ones. */
+#define MAX_NAMED 5
 
 #define CLOCKS_KEY "safeguard-all-clocks"
 
@@ -50,6 +54,27 @@ safeguard_milestone_end (const SafeguardMilestone *self, SafeguardChecklistItem 
   parts.ended_by = id;
   parts.ended_because = self->because;
   safeguard_checklist_item_set_parts (item, &parts);
+}
+
+void
+safeguard_milestone_name_undone (SafeguardPlan *plan, const GPtrArray *items)
+{
+  g_autoptr (GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
+  guint n_named = items->len > MAX_NAMED ? MAX_NAMED - 1 : items->len;
+
+  if (items->len == 0)
+    return;
+  for (guint i = 0; i < n_named; i++)
+    g_ptr_array_add (names,
+                     g_strdup_printf ("'%s'", safeguard_checklist_item_get_name (items->pdata[i])));
+  if (n_named < items->len)
+    g_ptr_array_add (names, g_strdup_printf ("%u other tasks", items->len - n_named));
+
+  g_autofree char *list = safeguard_join (names, " and ");
+
+  g_ptr_array_add (plan->answer.notices,
+                   g_strdup_printf ("%s ended without being recorded as done: %s.",
+                                    items->len == 1 ? "This" : "These", list));
 }
 
 /* --- breaches */

@@ -7,4 +7,5 @@ safeguard_sources += files(
   'safeguard-process-restarts.c',
   'safeguard-process-rounds.c',
   'safeguard-process-subject.c',
+  'safeguard-process-undone.c',
 )
