@@ -21,6 +21,8 @@ SafeguardReturnDate safeguard_review_get_default_date (SafeguardProceedingRuling
                                                        SafeguardDayNumber asked);
 SafeguardReturnDate safeguard_review_get_return_date (SafeguardProceedingRuling *self,
                                                       const SafeguardAgency *agency);
+/* Nobody is then told to chase the missing return from @agency. Call it before @self is shared. */
+void safeguard_review_end_request (SafeguardProceedingRuling *self, const SafeguardAgency *agency);
 gboolean safeguard_review_has_overdue_return (SafeguardProceedingRuling *self);
 /* Appends which returns are missing, and whom to chase. At least one must be missing. */
 void safeguard_review_append_missing (SafeguardProceedingRuling *self, GString *text);

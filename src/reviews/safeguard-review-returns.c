@@ -89,10 +89,27 @@ is_ahead (SafeguardClock *clock, SafeguardDayNumber today)
 
 /* --- the missing returns */
 
+#define ENDED_KEY "safeguard-ended-requests"
+
+void
+safeguard_review_end_request (SafeguardProceedingRuling *self, const SafeguardAgency *agency)
+{
+  GHashTable *ended = g_object_get_data (G_OBJECT (self), ENDED_KEY);
+
+  if (ended == NULL)
+    {
+      ended = g_hash_table_new (NULL, NULL);
+      g_object_set_data_full (G_OBJECT (self), ENDED_KEY, ended,
+                              (GDestroyNotify)g_hash_table_unref);
+    }
+  g_hash_table_add (ended, (gpointer)agency);
+}
+
 /* A missing return, with all that decides what is said about it. */
 typedef struct
 {
   const SafeguardAgency *agency;
+  gboolean has_ended; /* its request is no longer a task, so the rest are not set */
   SafeguardReturnDate date;
   gboolean has_passed;
   gboolean is_too_late;        /* for the review or its meeting */
@@ -106,6 +123,7 @@ list_missing (SafeguardProceedingRuling *self)
   SafeguardDayNumber today = SAFEGUARD_RULING (self)->at.day;
   SafeguardClock *review = safeguard_review_find_clock (self, SAFEGUARD_CLOCK_RAPID_REVIEW);
   SafeguardClock *meeting = safeguard_review_find_clock (self, SAFEGUARD_CLOCK_PANEL_MEETING);
+  GHashTable *ended = g_object_get_data (G_OBJECT (self), ENDED_KEY);
   GArray *all = g_array_new (FALSE, FALSE, sizeof (Missing));
 
   for (guint i = 0; i < self->returns->agencies->len; i++)
@@ -114,6 +132,12 @@ list_missing (SafeguardProceedingRuling *self)
 
       if (!safeguard_agency_is_missing (one.agency))
         continue;
+      one.has_ended = ended != NULL && g_hash_table_contains (ended, one.agency);
+      if (one.has_ended)
+        {
+          g_array_append_val (all, one);
+          continue;
+        }
       one.date = safeguard_review_get_return_date (self, one.agency);
       one.has_passed = one.date.day != 0 && one.date.day < today;
       one.is_too_late = (is_ahead (review, today) && one.date.day >= review->dates.due.day)
@@ -249,6 +273,12 @@ safeguard_review_append_missing (SafeguardProceedingRuling *self, GString *text)
   else
     g_string_append_printf (text, "%u of %u returns %s missing: %s.", returns->missing->len,
                             returns->asked->len, returns->missing->len == 1 ? "is" : "are", names);
+
+  guint n_named = missing->len;
+
+  for (guint i = missing->len; i-- > 0;)
+    if (all[i].has_ended)
+      g_array_remove_index (missing, i);
   g_array_sort (missing, compare_missing);
   for (guint start = 0, end = 0, n_dates = 0; start < missing->len; start = end)
     {
@@ -259,7 +289,7 @@ safeguard_review_append_missing (SafeguardProceedingRuling *self, GString *text)
         }
       while (end < missing->len && compare_missing (&all[start], &all[end]) == 0)
         end++;
-      append_advice (text, &all[start], end - start, end - start == missing->len,
+      append_advice (text, &all[start], end - start, end - start == n_named,
                      SAFEGUARD_RULING (self)->at.day);
     }
 }
@@ -362,7 +392,7 @@ safeguard_review_tell_returns (SafeguardProceedingRuling *self, SafeguardSummary
     {
       const Missing *one = &g_array_index (missing, Missing, i);
 
-      has_own |= one->agency->due != 0;
+      has_own |= one->agency->due != 0 && !one->has_ended;
       if (is_overdue (one) && one->reminded != today)
         out->urgency = MAX (out->urgency, SAFEGUARD_URGENCY_TODAY);
       if (one->date.day != 0)

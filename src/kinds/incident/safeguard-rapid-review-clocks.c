@@ -4,6 +4,7 @@
 
 #include "safeguard-agreed-date-private.h"
 #include "safeguard-organisation-private.h"
+#include "safeguard-review-returns-private.h"
 
 static void
 add_clock (SafeguardReviewRuling *review, const SafeguardAgreedDate *date)
@@ -17,7 +18,8 @@ add_clock (SafeguardReviewRuling *review, const SafeguardAgreedDate *date)
                                               SAFEGUARD_RULING (review)->at.instant));
 }
 
-/* An agency that was given no date is covered by the timescale for all the returns. */
+/* The summary and the due dates follow each return's item on the checklist. An agency that was
+ * given no date is covered by the timescale for all the returns. */
 static void
 add_returns (const SafeguardRapidReview *self, SafeguardReviewRuling *review)
 {
@@ -27,7 +29,12 @@ add_returns (const SafeguardRapidReview *self, SafeguardReviewRuling *review)
   for (guint i = 0; i < agencies->len; i++)
     {
       const SafeguardAgency *agency = agencies->pdata[i];
+      SafeguardItemState state = safeguard_rapid_review_get_return_state (self, phase, agency);
+      gboolean has_ended
+          = state == SAFEGUARD_ITEM_STATE_NOT_NEEDED || state == SAFEGUARD_ITEM_STATE_NOT_RECORDED;
 
+      if (has_ended)
+        safeguard_review_end_request (SAFEGUARD_PROCEEDING_RULING (review), agency);
       if (agency->due == 0)
         continue;
 
@@ -36,7 +43,6 @@ add_returns (const SafeguardRapidReview *self, SafeguardReviewRuling *review)
           = agency->who->agency != NULL || agency->who->kind != NULL || agency->who->common != NULL;
       g_autofree char *name = is_known ? g_strconcat ("Return from ", agency->name, NULL)
                                        : g_strdup_printf ("Return from agency %u", i + 1);
-      SafeguardItemState state = safeguard_rapid_review_get_return_state (self, phase, agency);
 
       add_clock (review, &(SafeguardAgreedDate){.id = SAFEGUARD_CLOCK_AGENCY_RETURN,
                                                 .name = name,
@@ -46,9 +52,7 @@ add_returns (const SafeguardRapidReview *self, SafeguardReviewRuling *review)
                                                 .agreed = agency->asked,
                                                 .due = agency->due,
                                                 .done = agency->received,
-                                                .has_lapsed
-                                                = state == SAFEGUARD_ITEM_STATE_NOT_NEEDED
-                                                  || state == SAFEGUARD_ITEM_STATE_NOT_RECORDED});
+                                                .has_lapsed = has_ended});
     }
 }
 
@@ -108,9 +112,14 @@ safeguard_rapid_review_add_clocks (SafeguardResult *result)
 {
   SafeguardReviewRuling *review = safeguard_result_get_review (result);
 
-  if (review == NULL || !has_due_date (safeguard_history_get_events (result->context.history))
-      || (SAFEGUARD_PROCEEDING_RULING (review)->returns->agencies->len == 0
-          && !safeguard_rapid_review_is_used (&result->context)))
+  if (review == NULL)
+    return;
+
+  gboolean has_requests = SAFEGUARD_PROCEEDING_RULING (review)->returns->agencies->len > 0;
+
+  if (!has_requests
+      && !(has_due_date (safeguard_history_get_events (result->context.history))
+           && safeguard_rapid_review_is_used (&result->context)))
     return;
 
   g_autoptr (SafeguardRapidReview) self = safeguard_rapid_review_new (result);

@@ -1,0 +1,64 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""An entry about one part of a review ends none of its other work."""
+import functools
+import unittest
+from datetime import date, timedelta
+
+import safeguard
+
+CHESHIRE = 'cheshire-west-and-chester'
+# A year in which each area's own document applies. Durham has only the national rules.
+YEARS = {'durham': 2026, 'stockport': 2021, CHESHIRE: 2021, 'salford': 2023}
+HARM = 'facts', {'child-seriously-harmed': True, 'abuse-or-neglect-known-or-suspected': True, 'in-area': True}
+MET = ['authority-aware', HARM, *(('immediate-action-done', {'action': action})
+                                  for action in ('other-children', 'strategy-discussion')),
+       'notification-sent', 'rapid-review-convened']
+
+
+@functools.cache
+def open_area(name, pin):
+    return safeguard.Area.open(name, now=f'{YEARS[name]}-12-31', packs_version=pin)
+
+
+def follow(area, *entries, wait=0, pin=None):
+    """One entry is made each day from 2 February. The result is for `wait` days after the last."""
+    record, day = open_area(area, pin).create('incident'), date(YEARS[area], 2, 1)
+    for entry in entries:
+        day += timedelta(1)
+        record.add(*((entry, {'reason': 'Agreed'}) if isinstance(entry, str) else entry), at=day)
+    return record.evaluate(f'{day + timedelta(wait)}T19:00')
+
+
+def open_ids(result):
+    return {item.id for item in result.checklist if item.state in ('due', 'overdue')}
+
+
+def find(result, task):
+    return next(item for item in result.checklist if item.id == task)
+
+
+class MissingReturn(unittest.TestCase):
+    @staticmethod
+    def ask(*agencies, **fields):
+        return 'information-requested', {'agencies': list(agencies), **fields}
+
+    def test_it_is_chased_only_while_it_is_a_task(self):
+        for due in {'due': '2026-02-09'}, {}:
+            for later, is_task in ((), True), (('no-review-decided',), False):
+                with self.subTest(due=due, later=later):
+                    result = follow('durham', *MET, self.ask('school', **due), *later, wait=13)
+                    summary = str(result.summary)
+                    self.assertEqual('information-received/school' in open_ids(result), is_task)
+                    self.assertEqual('Chase' in summary, is_task)
+                    if not is_task:
+                        self.assertIn('from the school is missing', summary)
+                        self.assertNotEqual(result.summary.urgency, 'today')
+
+    def test_a_later_request_is_still_chased(self):
+        result = follow('durham', *MET, self.ask('school', due='2026-02-09'), 'no-review-decided',
+                        self.ask('police', due='2026-02-11'), wait=3)
+        self.assertIn('Chase the police today', str(result.summary))
+
+
+if __name__ == '__main__':
+    unittest.main()
