@@ -60,5 +60,22 @@ class MissingReturn(unittest.TestCase):
         self.assertIn('Chase the police today', str(result.summary))
 
 
+class LocalReferral(unittest.TestCase):
+    REFERRALS = ('salford', 'referred-to-practice-review-sub-group'), (CHESHIRE, 'case-review-form-submitted')
+
+    def test_it_puts_off_no_task(self):
+        no_harm = 'facts', {'child-died': False, 'child-seriously-harmed': False}
+        death = 'facts', {'child-died': True, 'looked-after': True, 'abuse-or-neglect-known-or-suspected': False}
+        for entries, task in (((no_harm, 'learning-review-decided'), 'learning-review-commissioned'),
+                              (('authority-aware', death), 'secretary-of-state-and-ofsted-notified'),
+                              (('authority-aware', HARM), 'notification-sent'),
+                              (('authority-aware',), 'notification-sent')):
+            for area, referral in self.REFERRALS:
+                for pin in None, '2026.12.23':
+                    with self.subTest(area=area, task=task, pin=pin):
+                        self.assertIn(task, open_ids(follow(area, *entries, referral, pin=pin)))
+                        self.assertIn(task, open_ids(follow(area, referral, *entries, pin=pin)))
+
+
 if __name__ == '__main__':
     unittest.main()

@@ -8,6 +8,7 @@
 #include "safeguard-ids-private.h"
 #include "safeguard-record-milestones-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-side-stage-private.h"
 
 typedef struct
 {
@@ -493,8 +494,11 @@ find_state (const Walk *walk, const SafeguardActRule *act, const Step *step)
       || (act->enters != SAFEGUARD_NO_STAGE && !is_on_route (walk, (guint)act->enters)))
     return SAFEGUARD_ITEM_STATE_NOT_NEEDED;
 
+  /* An area's own route, such as a local referral, puts off none of the first stage's work. */
+  gboolean is_first_stage_work = safeguard_procedure_is_side_stage (walk->procedure, current)
+                                 && safeguard_positions_contain (stages, 0);
   gboolean fits_current_stage
-      = stages->len == 0
+      = stages->len == 0 || is_first_stage_work
         || (current != SAFEGUARD_NO_STAGE && safeguard_positions_contain (stages, (guint)current));
 
   if (fits_current_stage)
