@@ -77,5 +77,15 @@ class LocalReferral(unittest.TestCase):
                         self.assertIn(task, open_ids(follow(area, referral, *entries, pin=pin)))
 
 
+class EarlyPlan(unittest.TestCase):
+    def test_someone_must_still_find_out_whether_to_notify(self):
+        overdose = 'facts', {'overdose': True, 'seen-at-hospital': True}
+        for area in YEARS:
+            with self.subTest(area):
+                self.assertIn('find-out', open_ids(follow(area, overdose, 'action-plan-agreed', 'actions-completed')))
+                result = follow(area, overdose, 'criteria-not-met', 'action-plan-agreed')
+                self.assertEqual(open_ids(result) & {'find-out', 'actions-completed'}, {'actions-completed'})
+
+
 if __name__ == '__main__':
     unittest.main()
