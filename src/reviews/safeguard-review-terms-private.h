@@ -18,6 +18,7 @@ typedef enum
   SAFEGUARD_RAPID_REVIEW_POSSIBLE,
   SAFEGUARD_RAPID_REVIEW_RULED_OUT,
   SAFEGUARD_RAPID_REVIEW_BEFORE_IMPORT,
+  SAFEGUARD_RAPID_REVIEW_FINISHED_BEFORE_IMPORT, /* and so was any further review */
 } SafeguardRapidReviewNeed;
 
 /* Call this before @review is evaluated. The conditions under `waits-while` use it. */

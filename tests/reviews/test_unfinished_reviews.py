@@ -13,6 +13,11 @@ HARM = 'facts', {'child-seriously-harmed': True, 'abuse-or-neglect-known-or-susp
 MET = ['authority-aware', HARM, *(('immediate-action-done', {'action': action})
                                   for action in ('other-children', 'strategy-discussion')),
        'notification-sent', 'rapid-review-convened']
+LOCAL = [*MET, 'local-review-decided', 'rapid-review-sent', 'local-review-commissioned']
+LEARNING = [*MET, 'learning-review-decided', 'rapid-review-sent', 'learning-review-commissioned']
+NO_REVIEW = [*MET, 'no-review-decided', 'rapid-review-sent']
+ACTIONS = ['action-plan-agreed', 'actions-completed']
+SIGN_OFF = [*ACTIONS, 'action-plan-moderated', 'action-plan-signed-off']
 
 
 @functools.cache
@@ -85,6 +90,28 @@ class EarlyPlan(unittest.TestCase):
                 self.assertIn('find-out', open_ids(follow(area, overdose, 'action-plan-agreed', 'actions-completed')))
                 result = follow(area, overdose, 'criteria-not-met', 'action-plan-agreed')
                 self.assertEqual(open_ids(result) & {'find-out', 'actions-completed'}, {'actions-completed'})
+
+
+class SignOff(unittest.TestCase):
+    def test_it_waits_for_the_review(self):
+        for before, task, ending in ((LEARNING, 'learning-review-completed', 'learning-review-completed'),
+                                     (MET, 'facts-gathered', 'rapid-review-sent')):
+            with self.subTest(task):
+                self.assertIn(task, open_ids(follow('stockport', *before, *SIGN_OFF)))
+                self.assertTrue(follow('stockport', *before, *SIGN_OFF, ending).review.closed)
+                self.assertFalse(follow('stockport', *before, *SIGN_OFF, 'reopened', ending).review.closed)
+
+    def test_it_closes_a_review_that_has_nothing_left(self):
+        imported = 'imported', {'stage': 'learning-and-actions'}
+        for before in ([*NO_REVIEW, 'panel-answered'], [imported, 'learning-review-decided'],
+                       [('facts', {'child-seriously-harmed': False}), 'no-review-decided']):
+            with self.subTest(before=before):
+                self.assertTrue(follow('stockport', *before, *SIGN_OFF).review.closed)
+
+    def test_it_names_the_copies_that_nobody_sent(self):
+        result = follow('stockport', *NO_REVIEW, 'recommendations-sent-to-department', *SIGN_OFF)
+        self.assertEqual((result.status, [item.id for item in result.ended_undone]),
+                         ('closed', ['recommendations-sent-to-ofsted']))
 
 
 if __name__ == '__main__':
