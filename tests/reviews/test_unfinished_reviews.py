@@ -114,5 +114,24 @@ class SignOff(unittest.TestCase):
                          ('closed', ['recommendations-sent-to-ofsted']))
 
 
+class EarlyActions(unittest.TestCase):
+    STEPS = ('stockport', 'brief-cascaded'), (CHESHIRE, 'learning-shared-with-practice-improvement-group')
+
+    def test_only_actions_after_the_findings_end_sharing_them(self):
+        for area, step in self.STEPS:
+            for review, ending in (LOCAL, ['review-written', 'local-review-published']), (
+                    LEARNING, ['learning-review-completed']):
+                for entries, is_open in (([*ACTIONS], True), ([*ACTIONS, *ending], True), ([*ending, *ACTIONS], False),
+                                         ([*ACTIONS, *ending, 'actions-completed'], False)):
+                    with self.subTest(area=area, entries=entries):
+                        self.assertEqual(find(follow(area, *review, *entries), step).state,
+                                         'due' if is_open else 'not-recorded')
+
+    def test_with_no_further_review_they_end_it(self):
+        for area, step in self.STEPS:
+            with self.subTest(area):
+                self.assertEqual(find(follow(area, *NO_REVIEW, *ACTIONS), step).state, 'not-recorded')
+
+
 if __name__ == '__main__':
     unittest.main()
