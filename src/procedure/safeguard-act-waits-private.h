@@ -14,5 +14,10 @@ typedef struct
                      const guint *counts);
 } SafeguardActWaits;
 
+/* Whether @act has happened in @record, and is waiting. */
+gboolean safeguard_act_is_waiting (SafeguardRecord *record,
+                                   const SafeguardProcedure *procedure,
+                                   guint act,
+                                   const guint *counts);
 /* Applies the static @rule to every record of @record_type. Call it when the class is set up. */
 void safeguard_act_waits_register (GType record_type, const SafeguardActWaits *rule);

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-act-waits-private.h"
 #include "safeguard-gap-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
@@ -509,6 +510,38 @@ fits_priority (SafeguardProceedingRuling *self,
   return g_str_equal (wanted, "otherwise");
 }
 
+/* The events of @chronology that count for the timescale @id. An act in @record that is waiting
+ * does not cancel it yet. (transfer full) */
+static SafeguardRecord *
+list_counted (SafeguardProceedingRuling *self,
+              SafeguardRecord *record,
+              SafeguardRecord *chronology,
+              const char *id)
+{
+  const SafeguardTimescaleRule *rule
+      = safeguard_timescales_find (safeguard_procedure_peek_timescales (self->procedure), id, NULL);
+  SafeguardRecord *counted = g_object_ref (chronology);
+
+  for (guint i = 0; rule != NULL && rule->falls_away[i] != NULL; i++)
+    {
+      int act = safeguard_procedure_find_act (self->procedure, rule->falls_away[i], NULL);
+
+      if (act == SAFEGUARD_NO_ACT
+          || !safeguard_act_is_waiting (record, self->procedure, (guint)act,
+                                        self->progress->counts))
+        continue;
+
+      g_autoptr (SafeguardRecord) all = counted;
+
+      counted = SAFEGUARD_RECORD (safeguard_chronology_new ());
+      for (guint j = 0; j < safeguard_record_get_n_events (all); j++)
+        if (!safeguard_event_is_of_type (safeguard_record_peek_event (all, j), rule->falls_away[i]))
+          safeguard_record_store (counted, safeguard_record_peek_event (all, j));
+    }
+
+  return counted;
+}
+
 /* The clocks of a stage that the matter came to, and those that had begun although it was passed
  * over: what had to be done at once and was not is late whatever came after. */
 static void
@@ -531,11 +564,14 @@ start_clocks (SafeguardProceedingRuling *self, SafeguardRecord *record)
 
           if (is_unused || !fits_priority (self, record, first_visit, stage, ids[0]))
             continue;
+
+          g_autoptr (SafeguardRecord) events = list_counted (self, record, chronology, ids[0]);
+
           if (entered)
-            safeguard_started_clocks_start (&self->clocks, timescales, ids, chronology,
+            safeguard_started_clocks_start (&self->clocks, timescales, ids, events,
                                             &SAFEGUARD_RULING (self)->at);
           else if (!is_before_reopening (self, first_visit, i, ids[0]))
-            safeguard_started_clocks_start_begun (&self->clocks, timescales, ids[0], chronology,
+            safeguard_started_clocks_start_begun (&self->clocks, timescales, ids[0], events,
                                                   &SAFEGUARD_RULING (self)->at);
         }
     }

@@ -53,6 +53,9 @@ gboolean safeguard_review_ruling_is_under_way (SafeguardReviewRuling *self);
 gboolean safeguard_review_ruling_has_only_actions_left (SafeguardReviewRuling *self);
 /* The timescale for publishing the local review, or NULL. Borrowed. */
 SafeguardClock *safeguard_review_ruling_find_publication (SafeguardReviewRuling *self);
+/* If the report is withheld before it is written, the timescale for publishing it becomes one for
+ * finishing it. Call this before @self is shared. */
+void safeguard_review_ruling_time_withheld_report (SafeguardReviewRuling *self);
 /* The timescale for sending the report before it is published, counted back from the planned date
  * if @uses_plan, or otherwise the due date. NULL unless both steps are still to do. (transfer full)
  */

@@ -23,11 +23,17 @@ typedef enum
 
 /* Call this before @review is evaluated. The conditions under `waits-while` use it. */
 void safeguard_review_set_need (SafeguardReview *review, SafeguardRapidReviewNeed need);
+/* The conditions under `states` use it too. */
+void safeguard_review_ruling_copy_need (SafeguardReviewRuling *self, SafeguardReview *review);
+/* Whether an event of @type ends no step yet, because it withholds a report that is unwritten. */
+gboolean safeguard_review_ruling_puts_off (SafeguardReviewRuling *self, const char *type);
 /* Whether @act is under `waits-while`, and its condition is met. */
 gboolean safeguard_review_act_waits (SafeguardRecord *review,
                                      const SafeguardProcedure *procedure,
                                      const SafeguardActRule *act,
                                      const guint *counts);
 gboolean safeguard_incident_facts_have_state (const SafeguardFacts *facts, const char *name);
+/* The name and wording of the timescale for a report that is withheld before it is written. */
+const SafeguardNode *safeguard_review_peek_withheld_wording (void);
 /* How long to wait for the national panel's response. */
 guint safeguard_review_get_months_before_chasing (void);

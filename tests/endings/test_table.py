@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Checks that endings.tsv gives a reason for every entry that ends an open task which nobody did.
 
-For each pair that fails, it prints a history that shows it, and the start of a row for the table."""
+For each pair that fails or is a known fault, it prints a history, and the start of a row for the table."""
 import argparse
 import collections
 import pathlib
@@ -66,7 +66,7 @@ def check(kind, rows, options):
         verdicts[row.verdict if row else 'not judged'] += 1
         used.add(row and row.line)
         n_problems += problem is not None
-        if problem or options.all:
+        if problem or options.all or row.verdict == 'known':
             show(pair, example, problem or f'Line {row.line}: {row.verdict}.')
     records = {pair.record for pair in pairs}
     for row in [] if options.backdated else rows:

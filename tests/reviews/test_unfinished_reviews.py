@@ -133,5 +133,46 @@ class EarlyActions(unittest.TestCase):
                 self.assertEqual(find(follow(area, *NO_REVIEW, *ACTIONS), step).state, 'not-recorded')
 
 
+class EarlyWithholding(unittest.TestCase):
+    """Working Together 2023, paragraphs 358 to 365."""
+    WITHHELD = [*LOCAL, 'publication-withheld']
+
+    def test_the_review_keeps_its_steps_and_its_six_months(self):
+        for area in YEARS:
+            for pin in None, '2026.12.23':
+                with self.subTest(area=area, pin=pin):
+                    before, after = follow(area, *LOCAL, pin=pin), follow(area, *self.WITHHELD, pin=pin)
+                    self.assertLessEqual(open_ids(before) | {'review-written', 'family-engaged'}, open_ids(after))
+                    self.assertEqual(find(after, 'review-written').due, find(before, 'local-review-published').due)
+                    self.assertEqual(find(after, 'local-review-published').state, 'not-needed')
+                    self.assertEqual(find(after, 'report-sent-before-publication').state, 'later')
+
+    def test_an_unwritten_report_becomes_overdue(self):
+        # The decision is on 8 February.
+        result = follow('stockport', *self.WITHHELD, wait=200)
+        self.assertEqual([(item.id, item.due) for item in result.checklist if item.state == 'overdue'],
+                         [('review-written', date(2021, 8, 8))])
+
+    def test_once_it_is_written_the_order_makes_no_difference(self):
+        for area in YEARS:
+            with self.subTest(area):
+                early = follow(area, *self.WITHHELD, 'review-written', wait=200)
+                late = follow(area, *LOCAL, 'review-written', 'publication-withheld', wait=200)
+                self.assertIn('report-sent-before-publication', open_ids(early))
+                self.assertEqual(open_ids(early), open_ids(late))
+
+    def test_a_review_that_has_not_begun_must_begin(self):
+        for review in LOCAL, LEARNING:
+            with self.subTest(review[-1]):
+                self.assertIn(review[-1], open_ids(follow('durham', *review[:-1], 'publication-withheld')))
+
+    def test_other_entries_show_that_the_work_is_over(self):
+        for area, entry in ((CHESHIRE, 'report-endorsed'), ('durham', 'report-sent-before-publication'),
+                            ('durham', 'review-closed')):
+            with self.subTest(entry):
+                result = follow(area, *self.WITHHELD, entry)
+                self.assertIn(find(result, 'review-written').state, ('not-recorded', 'not-needed'))
+
+
 if __name__ == '__main__':
     unittest.main()

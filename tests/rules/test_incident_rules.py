@@ -258,7 +258,8 @@ class Events(Rules):
     def test_a_later_request_lasts_until_the_end(self):
         """ends-every-request"""
         self.vary(state('information-received'), f'{COMMISSIONED}; information-requested; *', {
-            'not-recorded': 'local-review-published | publication-withheld | review-closed', 'due': 'review-written'})
+            'not-recorded': 'local-review-published | review-written; publication-withheld | review-closed',
+            'due': 'review-written | publication-withheld'})
 
     def test_a_hint_of_harm_is_routine_only_once_the_cause_is_under_review(self):
         """holds-rapid-review, harm"""
@@ -370,7 +371,7 @@ class Steps(Rules):
         """publishes, before-publishing"""
         self.vary(first, f'{WRITTEN}; publication-planned date=2027-02-01; *', {
             'local-review-signed-off': 'nothing', 'report-shared-with-family': 'local-review-signed-off'})
-        self.expect(first, f'in 2020, {COMMISSIONED}; publication-withheld', REPORT_SENT)
+        self.expect(first, f'in 2020, {WRITTEN}; publication-withheld', REPORT_SENT)
         late = f'{REPORT_SENT}; publication-planned date=*, wait 200'
         self.vary(first, f'{WRITTEN}; {late}', {'local-review-signed-off': '2027-04-01'})
         self.vary(first, f'in overlay, {COMMISSIONED}; {late}', {'review-written': '2026-07-01'})
@@ -397,7 +398,7 @@ class Steps(Rules):
                 ('delay-explained', f'{COMMISSIONED}, wait 200; review-written'),
                 (AWARE, f'{HARM}; rapid-review-convened; no-review-decided'),
                 ('withholding-explained', f'in overlay, {WRITTEN}; publication-withheld'),
-                ('actions-completed', f'{DECIDED}; publication-withheld')):
+                ('actions-completed', f'{WRITTEN}; publication-withheld')):
             self.vary(state(step), f'{history}; *', {'due': 'nothing', 'not-recorded': 'review-closed'})
 
     def test_an_open_risk_blocks_an_agreed_date(self):
@@ -485,8 +486,9 @@ class States(Rules):
     def test_only_a_review_that_is_under_way_can_be_put_on_hold(self):
         """awaits-publication, under-way"""
         self.vary(offers('put-on-hold'), f'{SENT}; *', {
-            True: 'local-review-decided | learning-review-decided',
-            False: 'local-review-published | local-review-decided; publication-withheld | learning-review-completed'})
+            True: 'local-review-decided | learning-review-decided | local-review-decided; publication-withheld',
+            False: 'local-review-published | local-review-decided; review-written; publication-withheld | '
+                   'learning-review-completed'})
 
     def test_the_last_sign_off_closes_a_review_that_has_concluded(self):
         """concluded, must-send-report"""

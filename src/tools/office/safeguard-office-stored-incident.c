@@ -7,6 +7,7 @@
 #include "safeguard-plan-private.h"
 #include "safeguard-rapid-review-private.h"
 #include "safeguard-step-wording-private.h"
+#include "safeguard-review-terms-private.h"
 
 static SafeguardDayNumber
 find_date (const SafeguardRapidReview *review, const char *type)
@@ -72,8 +73,12 @@ safeguard_stored_has_open_review (SafeguardResult *result)
   g_autoptr (SafeguardRapidReview) review
       = safeguard_result_get_review (result) != NULL ? safeguard_rapid_review_new (result) : NULL;
 
-  return review != NULL && find_decision_to_review (result, review) != 0
-         && find_publication (review) == 0 && !will_not_publish (result, review);
+  if (review == NULL || find_decision_to_review (result, review) == 0)
+    return FALSE;
+
+  return (find_publication (review) == 0 && !will_not_publish (result, review))
+         || safeguard_review_ruling_has_state (safeguard_result_get_review (result),
+                                               "local-report-withheld-early");
 }
 
 gboolean
