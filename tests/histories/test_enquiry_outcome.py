@@ -65,6 +65,33 @@ class Outcome(unittest.TestCase):
             play(ENQUIRY, f'{DONE} conference=perhaps')
 
 
+class SecondEnquiry(unittest.TestCase):
+    """The first enquiry's finding stands (Working Together 2023, page 92)."""
+    AGAIN = 'facts unexplained-injury id=bruise; strategy-discussion; child-seen'
+
+    def test_its_no_keeps_the_conference_and_says_how_to_end_it(self):
+        for moves in (f'{YES}; {self.AGAIN}; {NO}', f'{YES}; {self.AGAIN}; {NO} covers=bruise',
+                      f'{YES}; {self.AGAIN}; {NO}; {NO}', f'{YES}; {self.AGAIN}; {YES}; {NO}',
+                      f'{self.AGAIN}; {YES}; {NO} covers=bruise', f'{YES}; facts unexplained-injury; {NO}'):
+            with self.subTest(moves):
+                case = play(ENQUIRY, moves)
+                self.assertEqual(case.view.steps & {'section-47-enquiry', 'initial-conference'}, {'initial-conference'})
+                self.assertTrue(any('conference-not-required' in notice for notice in notices(case)))
+
+    def test_these_still_end_it(self):
+        closed = 'assessment-completed; case-closed approved-by=manager reason=Agreed; wait 90'
+        for moves in (f'{YES}; {NO}', f'{DONE}; {self.AGAIN}; {NO}',
+                      f'{YES}; {self.AGAIN}; {NO}; conference-not-required',
+                      f'{YES} id=first; {self.AGAIN}; {NO}; retract first',
+                      f'{YES}; initial-conference-held plan=no; {self.AGAIN}; {NO}',
+                      f'initial-conference-held plan=no; {YES}; {closed}; {ENQUIRY}; {NO}',
+                      f'{YES}; {closed}; {ENQUIRY}; {NO}'):
+            with self.subTest(moves):
+                case = play(ENQUIRY, moves)
+                self.assertTrue(case.result.checklist)
+                self.assertNotIn('initial-conference', case.view.steps)
+
+
 class OlderOverlay(unittest.TestCase):
     BOOKED = {'conference': {'name': 'Conference booked', 'type': 'yes-or-no'}}
 
