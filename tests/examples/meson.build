@@ -61,7 +61,7 @@ test('examples-unwritten', python,
   args: [files('test_unwritten.py')],
   depends: safeguard_cli,
   env: example_env,
-  suite: ['examples', 'extended'],
+  suite: ['examples', 'extended', 'sweeps'],
   timeout: 300,
 )
 # Sanitizers do not bear the library that sets a clock; what they look for, the tests of the command find.
@@ -71,11 +71,21 @@ if get_option('b_sanitize') == 'none'
       args: [files('test_' + name + '.py')],
       depends: example_depends,
       env: example_env,
-      suite: ['examples', 'extended'],
+      suite: ['examples', 'extended', name == 'first_screen' ? 'sweeps' : []],
       timeout: 300,
       priority: 10,
     )
   endforeach
+  other_dates = example_env
+  other_dates.set('SAFEGUARD_OTHER_DATES', '1')
+  test('examples-printed-on-other-dates', python,
+    args: [files('test_printed.py')],
+    depends: example_depends,
+    env: other_dates,
+    suite: ['examples', 'extended', 'sweeps'],
+    timeout: 300,
+    priority: 10,
+  )
   another_day = example_env
   another_day.set('SAFEGUARD_DATE', '2028-02-29')
   test('examples-writing-a-pack-on-29-february', python,

@@ -18,6 +18,8 @@ DATES = (TODAY, TODAY + datetime.timedelta(days=365), datetime.date(2028, 2, 29)
          datetime.date(TODAY.year, 12, 31), datetime.date(TODAY.year + 1, 1, 1))
 # An example that gives its day hardly looks at the clock: these two are enough.
 ENOUGH = DATES[1:3]
+# CI has time for only the leap day. The suite "sweeps" has the other dates.
+CHOSEN = DATES[:2] + DATES[3:] if os.environ.get('SAFEGUARD_OTHER_DATES') else DATES[2:3]
 DATED = re.compile(r'\b(19|20)\d\d-\d\d')
 END_OF_BLOCK = '\f'
 
@@ -84,7 +86,7 @@ class PrintedTest(unittest.TestCase):
         """The function of each source on each date, as many at a time as there are processors."""
         with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
             return list(pool.map(lambda one: function(*one), [
-                (source, what, date) for source, what in sources.items() for date in DATES]))
+                (source, what, date) for source, what in sources.items() for date in CHOSEN]))
 
     def test_commands(self):
         examples = printed.examples()

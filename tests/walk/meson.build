@@ -16,11 +16,11 @@ elif get_option('introspection')
   endforeach
 endif
 test('walk-long-records', python, args: files('test_long_records.py'), depends: libsafeguard, env: language_env,
-  suite: ['languages', 'walk', 'extended'], timeout: 300)
+  suite: ['languages', 'walk', 'extended', 'sweeps'], timeout: 300)
 test('walk-found', python, args: files('test_found.py'), depends: libsafeguard, env: language_env,
   suite: ['languages', 'walk'], timeout: 300)
 test('walk-rewording', python, args: files('test_rewording.py'), depends: libsafeguard, env: language_env,
-  suite: ['languages', 'walk', 'extended'], timeout: 300)
+  suite: ['languages', 'walk', 'extended', 'sweeps'], timeout: 300)
 test('walk-summaries', python, args: files('test_summaries.py'), depends: libsafeguard, env: language_env,
   suite: ['languages', 'walk'], timeout: 300)
 test('walk-accepted-funds', python, args: files('test_accepted_funds.py'), depends: libsafeguard, env: language_env,
@@ -30,7 +30,7 @@ test('walk-erasure', python, args: files('test_erasure.py'), depends: libsafegua
 test('walk-moves', python, args: files('test_moves.py'), depends: libsafeguard, env: language_env,
   suite: ['languages', 'walk'], timeout: 300)
 test('walk-year', python, args: files('test_year.py'), depends: libsafeguard, env: language_env,
-  suite: ['languages', 'walk', 'extended'], timeout: 300)
+  suite: ['languages', 'walk', 'extended', 'sweeps'], timeout: 300)
 test('walk-next-change', python, args: files('test_next_change.py'), depends: libsafeguard, env: language_env,
   suite: ['languages', 'walk'], timeout: 300)
 test('walk-concern-steps', python, args: files('test_concern_steps.py'), depends: libsafeguard, env: language_env,
