@@ -23,7 +23,7 @@ def output(command, folder=None, **settings):
 
 def main():
     output('meson install -C build --no-rebuild --quiet && ldconfig', ROOT)
-    # As in doc/reference/building.md.
+    # As in doc/installing.md.
     settings = {'GI_TYPELIB_PATH': f'/usr/local/lib/{output("gcc -print-multiarch").strip()}/girepository-1.0',
                 'PYTHONPATH': '/usr/local/lib/python3/dist-packages'}
     with tempfile.TemporaryDirectory() as folder:

@@ -35,7 +35,7 @@ export LD_LIBRARY_PATH="$lib" PKG_CONFIG_PATH="$lib/pkgconfig"
 # The CMake project that the manual prints.
 mkdir "$root/cmake"
 cd "$root/cmake"
-awk '/^```/ { inside = $0 == "```cmake"; next } inside' "$source/doc/reference/building.md" >CMakeLists.txt
+awk '/^```/ { inside = $0 == "```cmake"; next } inside' "$source/doc/installing.md" >CMakeLists.txt
 cp "$source/examples/c/concern.c" case-system.c
 cmake -G Ninja -B build
 cmake --build build

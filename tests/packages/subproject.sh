@@ -10,7 +10,7 @@ trap 'rm -rf "$root"' EXIT
 
 # printed LANGUAGE: the block of that language on the page.
 printed() {
-  sed -n "/^\`\`\`$1\$/,/^\`\`\`\$/{/^\`\`\`/d;p}" "$source/doc/reference/building.md"
+  sed -n "/^\`\`\`$1\$/,/^\`\`\`\$/{/^\`\`\`/d;p}" "$source/doc/installing.md"
 }
 
 mkdir -p "$root/program/subprojects"
