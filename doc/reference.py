@@ -37,8 +37,8 @@ its answer, and the [answer reference](../../src/door/safeguard-ruling.schema.js
 PACK_KEYS = '''# Pack key reference
 
 [The pack format](pack-format.md) explains how these keys work together. Where a type ends in *by id*, give a map
-keyed by id, or a list in which each rule has an `id`. The common keys are left out of the other tables. A key
-that several parts share is described once too, and each of those parts names it.
+keyed by id, or a list in which each rule has an `id`. The common keys are left out of the other tables. Any other key
+that several parts share is described once too, and each of those parts says where.
 '''
 KEYS = 'Key | Type | Description'
 EVENT_COLUMNS = 'Event | Meaning | Fields'
@@ -171,8 +171,15 @@ def write_pack_keys() -> str:
     keys = {name: [row for row in schema.rows(part) if row not in common] for name, part in parts.items()}
     shared = SharedRows('Shared keys', KEYS, keys.values(), MIN_USES_OF_SHARED_KEY)
     page = PACK_KEYS + '\n## Common keys\n' + table(KEYS, common) + shared.section()
+    first_parts: dict[Row, str] = {}
     for name, part in parts.items():
-        page += f'\n## {name}\n\n{schema.describe(part)}\n' + shared.own_table_and_names(keys[name])
+        shared_names = shared.names_in(keys[name])
+        by_part = collections.defaultdict(list)
+        for row in keys[name]:
+            by_part[name if row[0] in shared_names else first_parts.setdefault(row, name)].append(row)
+        page += f'\n## {name}\n\n{schema.describe(part)}\n' + shared.own_table_and_names(by_part.pop(name, []))
+        for earlier, rows in by_part.items():
+            page += f'\nAs in [{earlier}](#{earlier}): {", ".join(row[0] for row in rows)}.\n'
     return page + schema.values(page)
 
 
