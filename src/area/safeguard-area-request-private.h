@@ -14,6 +14,8 @@ gboolean safeguard_area_has_one_policy (SafeguardArea *self);
 /* Its records check a subject handle's answers, so they ask for no event that a handle rejects. */
 void safeguard_area_set_for_handle (SafeguardArea *self);
 gboolean safeguard_area_is_for_handle (SafeguardArea *self);
+/* The id of the notice that dates an old report of danger, and says how to end it. */
+#define SAFEGUARD_NOTICE_OLD_DANGER "old-danger"
 /* The real date, if the request gives it. An event up to that date is not taken for a typo when the
  * request asks about an earlier time. The default is 0. */
 void safeguard_area_set_today (SafeguardArea *self, SafeguardDayNumber today);

@@ -69,6 +69,9 @@ void safeguard_handle_name_undone_rounds (const SafeguardHandleCheck *self,
 /* Raises the urgency, the action and the warning about the family to those of @other. */
 void safeguard_handle_keep_protection (SafeguardSummaryParts *summary,
                                        const SafeguardSummaryParts *other);
+/* If the record's summary @found dates an old danger, @summary does so too. */
+void safeguard_handle_date_danger (SafeguardSummaryParts *summary,
+                                   const SafeguardSummaryParts *found);
 /* Removes the parts of the record's summary that need a checklist. */
 void safeguard_handle_fit_record_summary (const SafeguardHandleCheck *self,
                                           SafeguardSummaryParts *summary);
