@@ -250,6 +250,16 @@ test('the year and the report', async () => {
   assert.throws(() => area.year(record), {code: 'wrong-type'});
 });
 
+test('a report has amounts that a double cannot hold exactly', async () => {
+  const area = await opened;
+  for (const pence of [380, 7, 110, 999, 123456]) {
+    const fund = area.create('fund', 'F1');
+    fund.add('received', {at: '2026-12-01', heading: 'other-income', pence});
+    const report = JSON.stringify(area.report([fund], {year: '2026-27'}), (_, value) => typeof value === 'bigint' ? `${value}` : value);
+    assert.ok(report.includes(`"other_income":${pence / 100},`), `${pence}`);
+  }
+});
+
 test('the list of what is due', async () => {
   const area = await opened, record = await incident();
   const due = area.listDue(record);

@@ -176,6 +176,10 @@ class AgreementTest(unittest.TestCase):
                                   {'facts': facts, 'events': {type: place.date(day) for type, day in events}}, days)]
         for key in 'notifiable', 'to', 'rapid_review_answer':
             self.assert_same(answers, 'result', key)
+        for answer, clocks in (handle, handle.clocks), (result.incident, result.due):
+            open_ids = {clock.id for clock in clocks if str(clock.state) in ('running', 'overdue')}
+            self.assertFalse(answer.rapid_review == Safeguard.Answer.NO and 'rapid-review' in open_ids)
+            self.assertFalse(answer.notifiable == Safeguard.Answer.NO and 'notify-panel' in open_ids)
         self.assertLessEqual({clock.id for clock in handle.clocks if clock.is_overdue()},
                              {clock.id for clock in result.due if clock.is_overdue()})
         return self.compare_dates(handle, result)
@@ -242,8 +246,26 @@ class AgreementTest(unittest.TestCase):
         self.assertEqual(place.ask_record('fund', events, 9).fund.balance, 5000)
         return {'Unlisted payers'}
 
+    def ask_two_rounds(self):
+        events = [('child-found-or-returned', 0), ('went-missing', 29), ('child-found-or-returned', 30)]
+        handle, result = LEEDS.ask_concern({}, events, 31), LEEDS.ask_record('concern', events, 31)
+        self.assertEqual([sum(clock.id == 'return-home-interview' for clock in clocks)
+                          for clocks in (handle.clocks, result.due)], [1, 2])
+        self.assertEqual(len(recommends_record(handle)), 1)
+        return {'Two open rounds'}
+
+    def ask_hospital_visit(self):
+        injury, visit = [('non-mobile-baby-with-bruise', 0)], [('seen-at-hospital', 0)]
+        handles, results = ([[step.act for step in ask(events, 1).summary.steps] for events in (injury, injury + visit)]
+                            for ask in (lambda *given: LEEDS.ask_concern({}, *given),
+                                        lambda *given: LEEDS.ask_record('concern', *given)))
+        self.assertEqual(*handles)
+        self.assertNotEqual(*results)
+        return {'Hospital visits'}
+
     def test_they_differ_only_as_the_manual_says(self):
-        places, found = [Place(*place) for place in PLACES], self.ask_unlisted_payer()
+        places = [Place(*place) for place in PLACES]
+        found = self.ask_unlisted_payer() | self.ask_two_rounds() | self.ask_hospital_visit()
         for ask in self.ask_facts, self.ask_case, self.ask_incident, self.ask_meeting, self.ask_dispute, self.ask_fund:
             for number in range(N_CASES):
                 with self.subTest(ask.__name__, number=number):
@@ -376,6 +398,21 @@ class IncidentTest(unittest.TestCase):
         self.assertIn('2026-09-29', step_dates(result))
         record = LEEDS.ask_record('incident', [('facts', 0, facts)] + self.NOTIFIED, 40)
         self.assertEqual(read_clock(record.incident, 'rapid-review'), ('2026-09-29', 'overdue'))
+
+    def test_an_answer_is_not_no_while_its_clock_is_open(self):
+        facts = {**HARM, ABUSE: False, 'child-died': False, 'looked-after': False}
+        met = [('authority-aware', 0), ('criteria-met', 0)]
+        for events, name, expected in ((self.NOTIFIED[:1], 'rapid_review', 'no'),
+                                       (self.NOTIFIED, 'rapid_review', 'undetermined'),
+                                       (self.NOTIFIED + [('criteria-not-met', 5)], 'rapid_review', 'no'),
+                                       (self.NOTIFIED + [('rapid-review-sent', 14)], 'rapid_review', 'no'),
+                                       (self.NOTIFIED[:1], 'notifiable', 'no'),
+                                       (met, 'notifiable', 'undetermined'),
+                                       (met + self.NOTIFIED[1:], 'notifiable', 'no')):
+            record = LEEDS.ask_record('incident', [('facts', 0, facts)] + events, 40)
+            for result in LEEDS.ask_incident(facts, events, 40), record.incident:
+                self.assertEqual(str(getattr(result, name)), expected, (events, name))
+            self.assertNotIn('find-out', [item.id for item in record.checklist if item.state in ('due', 'advice')])
 
     def test_a_referral_starts_the_5_working_days_to_notify(self):
         for days, state in (2, 'running'), (14, 'overdue'):

@@ -1,0 +1,144 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""A concern's handle follows later rounds, and the events that end its advice.
+
+Day 0 is Monday 7 September 2026. Police protection lasts 72 hours (Children Act 1989, section 46(6)), and a return
+home interview is due within 72 hours.
+"""
+import random
+import re
+import unittest
+
+from gi.repository import GLib
+from test_handles import LEEDS, SIGNS, Safeguard, read_clock, step_dates
+
+TAKEN, ENDED, ORDER = 'taken-into-police-protection', 'police-protection-ended', 'emergency-protection-order-made'
+MISSING, BACK = 'went-missing', 'child-found-or-returned'
+HELD, DECLINED, VISIT = 'return-home-interview-held', 'return-home-interview-declined', 'seen-at-hospital'
+SEPARATED = {'step': 'separate-from-accused'}
+SECOND_RETURN = [(BACK, 0), (HELD, 1), (MISSING, 29), (BACK, 30)]
+
+
+def read_day(result, id):
+    due, state = read_clock(result, id)
+    return due[:10], state
+
+
+def count(result, code):
+    return [finding.code for finding in result.findings].count(code)
+
+
+def acts(result):
+    return {step.act for step in result.summary.steps}
+
+
+class RoundsTest(unittest.TestCase):
+    def test_the_latest_round_is_the_clock(self):
+        protected = [(TAKEN, 0), (ENDED, 1), (TAKEN, 35)]
+        fgm = [('fgm-found', 0), ('fgm-reported', 0), ('fgm-found', 42)]
+        for events, day, id, due, state in ((protected, 36, 'police-protection', '2026-10-15', 'running'),
+                                            (protected, 45, 'police-protection', '2026-10-15', 'expired'),
+                                            (SECOND_RETURN, 31, 'return-home-interview', '2026-10-10', 'running'),
+                                            (SECOND_RETURN, 60, 'return-home-interview', '2026-10-10', 'overdue'),
+                                            (fgm, 50, 'fgm-report', '2026-10-20', 'overdue')):
+            with self.subTest(id, day=day):
+                result = LEEDS.ask_concern({}, events, day)
+                self.assertEqual(read_day(result, id), (due, state))
+                self.assertIn(due, step_dates(result))
+
+    def test_an_entry_that_is_repeated_on_the_same_day_is_not_a_round(self):
+        result = LEEDS.ask_concern({}, [('fgm-found', 0), ('fgm-reported', 0), ('fgm-found', 0)], 30)
+        self.assertEqual(read_day(result, 'fgm-report')[1], 'met')
+
+    def test_an_expired_round_stays_as_a_finding(self):
+        for events, day in (([(TAKEN, 0), (ENDED, 5), (TAKEN, 35)], 36),
+                            ([(TAKEN, 0), (ENDED, 1), (TAKEN, 30), (ENDED, 35), (TAKEN, 60), (ENDED, 61)], 70)):
+            self.assertEqual(count(LEEDS.ask_concern({}, events, day), 'clock-expired'), 1, day)
+
+    def test_a_late_round_stays_as_a_finding(self):
+        for first, second, n_late in (9, [], 1), (1, [(HELD, 40)], 1), (9, [(HELD, 40)], 2), (1, [(HELD, 31)], 0):
+            events = [(BACK, 0), (HELD, first), (MISSING, 29), (BACK, 30)] + second
+            self.assertEqual(count(LEEDS.ask_concern({}, events, 45), 'clock-met-late'), n_late, events)
+
+    def test_a_first_round_that_is_still_overdue_stays_as_the_clock(self):
+        result = LEEDS.ask_concern({}, [(BACK, 0), (MISSING, 29), (BACK, 30)], 31)
+        self.assertEqual(read_day(result, 'return-home-interview'), ('2026-09-10', 'overdue'))
+
+    def test_nobody_plans_for_the_end_of_police_protection_after_an_order(self):
+        for order in 36, 40:
+            result = LEEDS.ask_concern({}, [(TAKEN, 0), (ENDED, 1), (TAKEN, 35), (ORDER, order)], 45)
+            self.assertEqual(step_dates(result), {'None'})
+
+    def test_an_earlier_order_does_not_replace_later_police_protection(self):
+        result = LEEDS.ask_concern({}, [(TAKEN, 0), (ORDER, 1), (TAKEN, 35)], 36)
+        self.assertIn('2026-10-15', step_dates(result))
+
+    def test_a_declined_interview_is_not_overdue_but_a_late_one_has_a_notice(self):
+        for earlier, back in ([(BACK, 0)], 0), (SECOND_RETURN, 30):
+            due = f'10 {"Oct" if back else "Sep"} 2026'
+            for delay, n_notices in (1, 0), (15, 1):
+                with self.subTest(back=back, delay=delay):
+                    result = LEEDS.ask_concern({'goes-missing': True}, earlier + [(DECLINED, back + delay)], 60)
+                    self.assertEqual([clock.id for clock in result.clocks if clock.is_overdue()], [])
+                    self.assertNotIn(LEEDS.date(back + 3), step_dates(result))
+                    self.assertEqual(sum(due in notice for notice in result.summary.notices), n_notices)
+
+    def test_a_second_assessment_has_only_a_notice(self):
+        events = [('referral-received', 0), ('referral-decided', 1), ('assessment-completed', 20),
+                  ('referral-received', 60), ('referral-decided', 61)]
+        result = LEEDS.ask_concern({'neglect': True}, events, 160)
+        self.assertEqual([clock.id for clock in result.clocks if clock.is_overdue()], [])
+        self.assertEqual(sum(notice.endswith('use a record.') for notice in result.summary.notices), 1)
+
+
+class EndingsTest(unittest.TestCase):
+    def test_a_visit_treats_only_an_earlier_dated_overdose(self):
+        for facts, events, is_danger in (({}, [('overdose', 0), (VISIT, 0)], False),
+                                         ({'self-harm': True}, [('overdosed', 0), (VISIT, 1)], False),
+                                         ({}, [(VISIT, 1), ('overdose', 0)], False),
+                                         ({}, [(VISIT, 0), ('overdose', 0)], True),
+                                         ({}, [('overdose', 0), (VISIT, 0), ('overdose', 90)], True),
+                                         ({}, [('overdose', 0), (VISIT, 200)], True),
+                                         ({'overdose': True}, [('overdose', 0), (VISIT, 0)], True),
+                                         ({'overdose': True}, [(VISIT, 0)], True),
+                                         ({'immediate-danger': True}, [('overdose', 0), (VISIT, 0)], True)):
+            with self.subTest(facts=facts, events=events):
+                summary = LEEDS.ask_concern(facts, events, 180).summary
+                self.assertEqual(summary.is_danger(), is_danger)
+                self.assertGreaterEqual(summary.action, Safeguard.Action.REFER_TODAY)
+
+    def test_separating_the_accused_ends_only_that_step(self):
+        known = [('allegation-known', 0)]
+        before, after = (acts(LEEDS.ask_concern({}, known + more, 5)) for more in ([], [('step-done', 0, SEPARATED)]))
+        self.assertEqual(['accused' in act for act in before - after], [True])
+        again = LEEDS.ask_concern({}, known + [('step-done', 0, SEPARATED), ('allegation-known', 40)], 41)
+        self.assertLessEqual(before - after, acts(again))
+
+    def test_no_other_step_can_be_ticked(self):
+        for fields in {'step': 'weigh-harm'}, {'step': ['separate-from-accused']}, {}:
+            with self.assertRaises(GLib.Error) as caught:
+                LEEDS.ask_concern({}, [('allegation-known', 0), ('step-done', 0, fields)], 5)
+            self.assertEqual(caught.exception.nick, 'unknown-event')
+
+    def test_an_ending_with_nothing_to_end_changes_no_advice(self):
+        signs = SIGNS + ['help-refused', 'non-mobile-baby-with-bruise', 'self-harm', 'additional-need', 'goes-missing']
+        events = [sign for sign in SIGNS if sign != 'overdose'] + ['referral-received', 'strategy-discussion', TAKEN]
+        for number in range(150):
+            rng = random.Random(number)
+            facts = dict.fromkeys(rng.sample(signs, rng.randint(1, 2)), True)
+            history = [(type, rng.randint(0, 5)) for type in rng.sample(events, rng.randint(0, 2))]
+            ending = rng.choice([(VISIT, 5), (DECLINED, 5), ('step-done', 5, SEPARATED)])
+            with self.subTest(facts=facts, events=history, ending=ending[0]):
+                before, after = (LEEDS.ask_concern(facts, history + more, 9) for more in ([], [ending]))
+                self.assertLessEqual(acts(before), acts(after))
+                self.assertGreaterEqual(after.summary.urgency, before.summary.urgency)
+
+    def test_a_notice_about_danger_asks_for_an_event_that_is_accepted(self):
+        for facts in {'self-harm': True}, {'self-harm': True, VISIT: True}:
+            summary = LEEDS.ask_concern(facts, [('overdose', 0)], 180).summary
+            asking = [notice for notice in summary.notices if re.search(r'\b(record (that|the)|add)\b', notice)]
+            self.assertEqual(len(asking), len(facts))
+            self.assertEqual([re.findall(r"'([a-z-]+)'", notice) for notice in asking], [[VISIT]] * len(asking))
+
+
+if __name__ == '__main__':
+    unittest.main()
