@@ -1,4 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
+# Needs: openssl
 """Without --explain every verb answers on one screen."""
 import pathlib
 import re

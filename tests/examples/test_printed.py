@@ -1,4 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
+# Needs: openssl
 """Every example of help, manual and README runs as it is printed, today and on days to come."""
 import concurrent.futures
 import contextlib

@@ -1,4 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
+# Needs: openssl
 """An answer that could not be written is told, whatever the verb and the form of the answer."""
 import concurrent.futures
 import os

@@ -20,6 +20,8 @@ import sys
 IS_FOUND = {'program': shutil.which, 'module': importlib.util.find_spec}
 IMPORT = re.compile(r'^(?:from (\w+)[\w.]* import |import (\w+))', re.M)
 NEEDS = re.compile(r'^# Needs: (.+)', re.M)
+# Where the scripts are, from the tests' folder. Meson also runs a few generators, to check their output.
+SCRIPTS = ('*/*.py', '*/*/*.py', '*/*.sh', '../doc/*.py', '../bindings/*.py')
 # The library cannot be built without these, and a compiler can have any name.
 BUILD_PARTS = ('running', 'http')
 
@@ -60,22 +62,23 @@ def find_needs(scripts):
     return {script: gather(script, set()) for script in scripts}
 
 
-def is_test(script):
+def is_test(script, declarations):
     """Whether to list it in the summary, which leaves out the helpers and the scripts that Meson does not run."""
-    if script.parent.name == 'bench' or not script.with_name('meson.build').exists():
-        return False
-    return script.name.startswith('test_') or script.name in script.with_name('meson.build').read_text(encoding='utf-8')
+    if script.name.startswith('test_'):
+        return script.with_name('meson.build').exists()
+    return script.parent.name != 'bench' and re.search(rf"['/]{re.escape(script.name)}'", declarations) is not None
 
 
 def main(requirements, folder, table):
     missing = find_missing(requirements)
-    scripts = sorted(path for pattern in ('*/*.py', '*/*/*.py', '*/*.sh') for path in folder.glob(pattern))
+    scripts = sorted(path for pattern in SCRIPTS for path in folder.glob(pattern))
     needs = find_needs(scripts) if missing else {}
+    declarations = ''.join(path.read_text(encoding='utf-8') for path in folder.glob('*/meson.build'))
     lines = []
     for tool, (way, part) in missing.items():
         users = [script for script in scripts if (way, tool) in needs[script]]
         lines += [f'{tool} {script}\n' for script in users]
-        tests = [script.relative_to(folder).as_posix() for script in users if is_test(script)]
+        tests = [script.relative_to(folder).as_posix() for script in users if is_test(script, declarations)]
         print(tool, part, ' '.join(tests), sep='\t')
     table.write_text(''.join(lines), encoding='utf-8')
 

@@ -29,7 +29,8 @@ SCRIPTS = {
     'b/shared.py': 'import helper',
     'b/helper.py': 'import no_such_module',
     'b/check.sh': f'{NEEDS} no-such-program',
-    'a/meson.build': '',
+    '../doc/generate.py': 'import no_such_module',
+    'a/meson.build': "test('generated', python, args: files('../../doc/generate.py'))",
     'b/meson.build': "test('check', find_program('check.sh'))",
 }
 
@@ -54,7 +55,7 @@ class ToolsTest(unittest.TestCase):
         self.assertEqual([line.split('\t') for line in self.found.splitlines()],
                          [['no-such-program', 'testing', 'a/test_both.py b/check.sh'],
                           ['keyword', 'testing', ''],
-                          ['no_such_module', 'testing', 'a/test_both.py a/test_direct.py']])
+                          ['no_such_module', 'testing', '../doc/generate.py a/test_both.py a/test_direct.py']])
 
     def test_a_skipped_test_names_its_tools(self):
         done = self.start('a/test_both.py')
