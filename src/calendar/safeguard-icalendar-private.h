@@ -5,6 +5,10 @@
 
 #include "safeguard-moment-private.h"
 
+/* A calendar's times are in the years 1 to 9999, in UTC. These are seconds since 1970. */
+#define SAFEGUARD_ICALENDAR_FIRST_SECOND G_GINT64_CONSTANT (-62135596800)
+#define SAFEGUARD_ICALENDAR_LAST_SECOND G_GINT64_CONSTANT (253402300799)
+
 GString *safeguard_icalendar_begin (void);
 /* The whole text; (transfer full). */
 char *safeguard_icalendar_end (GString *calendar, gboolean is_empty);

@@ -84,7 +84,8 @@ safeguard_icalendar_add_text (GString *calendar, const char *name, const char *t
 void
 safeguard_icalendar_add_instant (GString *calendar, const char *name, gint64 instant)
 {
-  g_autoptr (GDateTime) time = g_date_time_new_from_unix_utc (instant / G_USEC_PER_SEC);
+  g_autoptr (GDateTime) time = g_date_time_new_from_unix_utc (CLAMP (
+      instant / G_USEC_PER_SEC, SAFEGUARD_ICALENDAR_FIRST_SECOND, SAFEGUARD_ICALENDAR_LAST_SECOND));
   g_autofree char *text = g_date_time_format (time, "%Y%m%dT%H%M%SZ");
 
   g_string_append_printf (calendar, "%s:%s\r\n", name, text);

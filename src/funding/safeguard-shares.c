@@ -2,6 +2,7 @@
 #include "safeguard-funding-private.h"
 
 #include "safeguard-list-private.h"
+#include "safeguard-extract-private.h"
 
 #include <string.h>
 
@@ -149,7 +150,7 @@ safeguard_shares_add_rule (SafeguardShares *self, const SafeguardShareRule *rule
 {
   SafeguardShareRule own = *rule;
 
-  own.who = g_strdup (rule->who);
+  own.who = safeguard_extract_mend (rule->who, strlen (rule->who));
   g_array_append_val (self->rules, own);
 }
 

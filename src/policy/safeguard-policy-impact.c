@@ -4,6 +4,7 @@
 #include "safeguard-count-table-private.h"
 #include "safeguard-disclosure-private.h"
 #include "safeguard-json-private.h"
+#include "safeguard-extract-private.h"
 
 /**
  * SafeguardPolicyImpact:
@@ -124,13 +125,14 @@ safeguard_policy_impact_add_comparison (SafeguardPolicyImpact *self,
 
   SAFEGUARD_HOLD (&self->lock);
   const char *move = safeguard_policy_comparison_get_move (comparison);
-  GHashTable *counts = g_tree_lookup (self->groups, group);
+  g_autofree char *name = safeguard_extract_mend (group, strlen (group));
+  GHashTable *counts = g_tree_lookup (self->groups, name);
 
   g_clear_pointer (&self->table, safeguard_count_table_free);
   if (counts == NULL)
     {
       counts = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-      g_tree_insert (self->groups, g_strdup (group), counts);
+      g_tree_insert (self->groups, g_steal_pointer (&name), counts);
     }
   if (g_tree_lookup_node (self->moves, move) == NULL)
     g_tree_insert (self->moves, g_strdup (move), NULL);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-concern-private.h"
+#include "safeguard-extract-private.h"
 
 /**
  * SafeguardJudgement:
@@ -55,6 +56,13 @@ safeguard_judgement_init (SafeguardJudgement *self)
 {
 }
 
+/* A program may give text that is not UTF-8. (transfer full) */
+static char *
+repair (const char *text)
+{
+  return text != NULL ? safeguard_extract_mend (text, strlen (text)) : NULL;
+}
+
 SafeguardJudgement *
 safeguard_judgement_new (int level,
                          const char *duty,
@@ -69,10 +77,10 @@ safeguard_judgement_new (int level,
   self->level = level;
   self->duty = g_strdup (duty);
   self->signs = g_strdupv ((char **)(signs != NULL ? signs : none));
-  self->by = g_strdup (by);
+  self->by = repair (by);
   self->when = *when;
   self->when_text = safeguard_moment_to_iso (when);
-  self->reason = g_strdup (reason);
+  self->reason = repair (reason);
 
   return self;
 }

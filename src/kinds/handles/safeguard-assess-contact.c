@@ -5,6 +5,7 @@
 #include "safeguard-case-words-private.h"
 #include "safeguard-moment-private.h"
 #include "safeguard-handles-private.h"
+#include "safeguard-extract-private.h"
 
 /* The bundled and installed packs, as the command uses. */
 static SafeguardCatalogue *
@@ -118,11 +119,12 @@ safeguard_assess_contact (const char *area,
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
   SafeguardCatalogue *catalogue = find_catalogue (error);
+  g_autofree char *name = safeguard_extract_mend (area, strlen (area));
   g_autoptr (GDateTime) then = at != NULL ? g_date_time_ref (at) : g_date_time_new_now_utc ();
   SafeguardMoment moment = safeguard_moment_from_date_time (then);
   g_autoptr (SafeguardPolicy) policy = NULL;
   SafeguardThresholds *thresholds
-      = catalogue != NULL ? find_thresholds (catalogue, area, moment.day, &policy, error) : NULL;
+      = catalogue != NULL ? find_thresholds (catalogue, name, moment.day, &policy, error) : NULL;
 
   if (thresholds == NULL)
     {

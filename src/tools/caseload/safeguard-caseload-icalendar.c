@@ -170,7 +170,8 @@ safeguard_caseload_write_icalendar (SafeguardCaseload *self,
  * safeguard_caseload_to_icalendar:
  * @self: a caseload
  * @working_days: how many working days to look ahead from the end of the period
- * @stamp: the creation time to record in each event
+ * @stamp: the creation time to record in each event. One after the year 9999 is recorded as the end
+ *   of that year
  *
  * Exports the deadlines from [method@Caseload.get_overdue] and [method@Caseload.get_due_within] as
  * an iCalendar file (RFC 5545).

@@ -1,0 +1,95 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Text in Windows-1252 is repaired, and a time after the year 9999 gives an error. */
+#include <safeguard/safeguard.h>
+#include <string.h>
+
+#define WINDOWS_1252 "Zo\xeb \x93hurt\x94"
+#define REPAIRED "Zoë “hurt”"
+
+static SafeguardArea *
+open_area (void)
+{
+  g_autoptr (GDateTime) now = g_date_time_new_utc (2026, 12, 15, 12, 0, 0);
+
+  return safeguard_area_open_full ("kent", NULL, now, NULL);
+}
+
+static SafeguardAreaRecord *
+make_dispute (SafeguardArea *area)
+{
+  SafeguardAreaRecord *record = safeguard_area_create (area, "dispute", "d-1", NULL);
+
+  g_assert_true (safeguard_area_record_add (
+      record, "raised", SAFEGUARD_FIELDS ("parties", "police,health", "by", "police"), NULL));
+
+  return record;
+}
+
+static void
+test_judgement (void)
+{
+  g_autoptr (SafeguardArea) area = open_area ();
+  g_autoptr (SafeguardPolicy) policy = safeguard_area_find_policy (area, NULL, NULL);
+  g_autoptr (SafeguardConcern) concern
+      = safeguard_concern_new (safeguard_policy_get_thresholds (policy, NULL));
+
+  g_assert_true (safeguard_concern_record_judgement (concern, 2, WINDOWS_1252, "2026-12-15",
+                                                     WINDOWS_1252, NULL));
+
+  g_autoptr (GListModel) judgements = safeguard_concern_get_judgements (concern);
+  g_autoptr (SafeguardJudgement) judgement = g_list_model_get_item (judgements, 0);
+
+  g_assert_cmpstr (safeguard_judgement_get_by (judgement), ==, REPAIRED);
+  g_assert_cmpstr (safeguard_judgement_get_reason (judgement), ==, REPAIRED);
+}
+
+static void
+test_owner (void)
+{
+  g_autoptr (SafeguardArea) area = open_area ();
+  g_autoptr (SafeguardAreaRecord) record = make_dispute (area);
+  g_autoptr (SafeguardDueList) list = safeguard_area_list_due (area, &record, 1, NULL, NULL);
+  GListModel *rows = safeguard_due_list_get_rows (list);
+  guint n_own = 0;
+
+  for (guint i = 0; i < g_list_model_get_n_items (rows); i++)
+    {
+      g_autoptr (SafeguardDueRow) row = g_list_model_get_item (rows, i);
+      gboolean is_for_anyone = safeguard_due_row_is_for (row, "Elm Academy");
+
+      g_assert_cmpint (safeguard_due_row_is_for (row, "police \xe2\x80"), ==, is_for_anyone);
+      n_own += safeguard_due_row_is_for (row, "police") && !is_for_anyone;
+    }
+  g_assert_cmpuint (n_own, >, 0);
+}
+
+static void
+test_stamp (void)
+{
+  g_autoptr (SafeguardArea) area = open_area ();
+  g_autoptr (SafeguardAreaRecord) record = make_dispute (area);
+  g_autoptr (SafeguardResult) result = safeguard_area_record_evaluate (record, NULL, NULL, NULL);
+  g_autoptr (SafeguardDiary) diary = safeguard_diary_new ();
+  g_autoptr (GDateTime) last = g_date_time_new_from_iso8601 ("9999-12-31T23:59:59Z", NULL);
+  g_autoptr (GDateTime) later = g_date_time_new_from_iso8601 ("9999-12-31T23:59:59-05:00", NULL);
+  g_autoptr (GError) error = NULL;
+
+  g_assert_true (safeguard_diary_put (diary, "d-1", SAFEGUARD_RULING (result), NULL));
+
+  g_autofree char *text = safeguard_diary_to_icalendar (diary, NULL, NULL, last, &error);
+
+  g_assert_nonnull (strstr (text, "DTSTAMP:99991231T235959Z"));
+  g_assert_null (safeguard_diary_to_icalendar (diary, NULL, NULL, later, &error));
+  g_assert_error (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_OUT_OF_RANGE);
+}
+
+int
+main (int argc, char **argv)
+{
+  g_test_init (&argc, &argv, NULL);
+  g_test_add_func ("/bad-arguments/judgement", test_judgement);
+  g_test_add_func ("/bad-arguments/owner", test_owner);
+  g_test_add_func ("/bad-arguments/stamp", test_stamp);
+
+  return g_test_run ();
+}
