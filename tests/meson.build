@@ -54,6 +54,7 @@ if get_option('introspection')
   subdir('python')
   subdir('javascript')
   subdir('typelib')
+  subdir('functions')
   subdir('packs')
 endif
 if get_option('vapi')
