@@ -15,12 +15,17 @@ open_area (void)
 }
 
 static SafeguardAreaRecord *
-make_dispute (SafeguardArea *area)
+make_meeting (SafeguardArea *area)
 {
-  SafeguardAreaRecord *record = safeguard_area_create (area, "dispute", "d-1", NULL);
+  SafeguardAreaRecord *record = safeguard_area_create (area, "meeting", "m-1", NULL);
 
-  g_assert_true (safeguard_area_record_add (
-      record, "raised", SAFEGUARD_FIELDS ("parties", "police,health", "by", "police"), NULL));
+  g_assert_true (
+      safeguard_area_record_add (record, "opened", SAFEGUARD_FIELDS ("body", "executive"), NULL));
+  g_assert_true (
+      safeguard_area_record_add (record, "action-agreed",
+                                 SAFEGUARD_FIELDS ("action", "A1", "what", "Write the plan",
+                                                   "owner", "police", "due", "2026-12-18"),
+                                 NULL));
 
   return record;
 }
@@ -47,7 +52,7 @@ static void
 test_owner (void)
 {
   g_autoptr (SafeguardArea) area = open_area ();
-  g_autoptr (SafeguardAreaRecord) record = make_dispute (area);
+  g_autoptr (SafeguardAreaRecord) record = make_meeting (area);
   g_autoptr (SafeguardDueList) list = safeguard_area_list_due (area, &record, 1, NULL, NULL);
   GListModel *rows = safeguard_due_list_get_rows (list);
   guint n_own = 0;
@@ -67,14 +72,14 @@ static void
 test_stamp (void)
 {
   g_autoptr (SafeguardArea) area = open_area ();
-  g_autoptr (SafeguardAreaRecord) record = make_dispute (area);
+  g_autoptr (SafeguardAreaRecord) record = make_meeting (area);
   g_autoptr (SafeguardResult) result = safeguard_area_record_evaluate (record, NULL, NULL, NULL);
   g_autoptr (SafeguardDiary) diary = safeguard_diary_new ();
   g_autoptr (GDateTime) last = g_date_time_new_from_iso8601 ("9999-12-31T23:59:59Z", NULL);
   g_autoptr (GDateTime) later = g_date_time_new_from_iso8601 ("9999-12-31T23:59:59-05:00", NULL);
   g_autoptr (GError) error = NULL;
 
-  g_assert_true (safeguard_diary_put (diary, "d-1", SAFEGUARD_RULING (result), NULL));
+  g_assert_true (safeguard_diary_put (diary, "m-1", SAFEGUARD_RULING (result), NULL));
 
   g_autofree char *text = safeguard_diary_to_icalendar (diary, NULL, NULL, last, &error);
 
