@@ -3,7 +3,8 @@
 // The page shows the next deadline, asks only what can be answered, and prints only what its reader should see.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
-import {answered, chooseArea, press, start, type} from './browser.mjs';
+import {urgency} from '../../bindings/javascript/page/src/answer.js';
+import {answered, press, start, type} from './browser.mjs';
 import {addReport, evaluate, savedRecord, sayNewConcern} from './concern.mjs';
 import {RECORDS, openRecords, recordOf} from './saved-records.mjs';
 import {task} from './task.mjs';
@@ -29,10 +30,10 @@ task('the strip has the next deadline, although a suggested date is earlier', ()
   await check('strip');
 });
 
-test('the strip has a suggested date if there is no deadline', async () => {
-  const page = await openRecords(await pages.open(), [recordOf('dispute', 'D-2',
-    [['raised', '2026-12-23', {by: 'school', parties: ['school', 'police']}], ['responded', '2026-12-23', {by: 'police'}]])]);
-  assert.match(await page.innerText('.sg-answer__when'), /^By .* \(suggested\)/);
+test('the strip has a suggested date only if there is no deadline', () => {
+  const steps = [{checklist_id: 'a', due: '2027-01-11'}, {checklist_id: 'b', due: '2027-01-08'}, {checklist_id: 'c', due: null}];
+  const strip = (...ids) => urgency({urgency: 'by', steps}, [], ids.map(id => ({id, suggested: true}))).words;
+  assert.deepEqual([strip(), strip('b'), strip('a', 'b')], ['By Fri 8 Jan 2027', 'By Mon 11 Jan 2027', 'By Fri 8 Jan 2027 (suggested)']);
 });
 
 test('the questions about a child have the same strip as the record', async () => {
@@ -45,13 +46,13 @@ test('the questions about a child have the same strip as the record', async () =
 });
 
 task('the first questions ask whether a death was expected', () => pages, async ({open, check}) => {
-  const page = await open('#incident', SUNDAY);
+  const page = await open('#incident/leeds', SUNDAY);
   const expected = page.getByRole('group', {name: /death.* expected/});
-  await chooseArea(page, 'Leeds');
+  await press(page, 'Continue');
   await page.getByRole('button', {name: 'Show what to do'}).waitFor();
   assert.equal(await expected.count(), 0);
-  await choose(page, /child died/, 'Yes');
-  await choose(page, /abuse or neglect/i, 'No');
+  await choose(page, 'died?', 'Yes');
+  await choose(page, 'Is abuse or neglect', 'No');
   await expected.getByLabel('Yes', {exact: true}).check();
   await check('expected-death-form');
   await press(page, 'Show what to do');
@@ -84,11 +85,11 @@ task('seeing the child is one task during an enquiry', () => pages, async ({open
   const visits = (await evaluate(pages, record)).checklist.filter(({act, state}) => act === 'child-seen' && state === 'due');
   assert.deepEqual(visits.map(({id}) => id), ['assessment/prepare@e1', 'see-in-enquiry@e3']);
   const page = await openRecords(await open(), [record]);
-  const lines = page.locator('main li').filter({hasText: 'See the child'});
+  const lines = page.locator('.sg-steps > li, .sg-checklist li').filter({hasText: 'See the child'});
   assert.equal(await lines.count(), 1);
   assert.ok((await lines.innerText()).startsWith(visits[1].to_do_label));
   await check('see-the-child');
-  await press(page, 'Record this step');
+  await press(page, 'Record: Child seen');
   await press(page, 'Add to the record');
   const {checklist} = await evaluate(pages, await savedRecord(page));
   assert.deepEqual(visits.map(({id}) => checklist.find(item => item.id === id).state), ['done', 'done']);

@@ -441,5 +441,13 @@ class ChecklistTest(unittest.TestCase):
         self.assertEqual(json.loads(LEEDS.report([record], year='2026-27').to_json())['year'], '2026-27')
 
 
+class MixedEventsTest(unittest.TestCase):
+    def test_add_leaves_out_none_for_a_field_of_another_event(self):
+        with_none, without = (LEEDS.create('incident', 'r-1') for _ in range(2))
+        with_none.add('authority-aware', at='2026-12-21', child_died=None, action=None)
+        without.add('authority-aware', at='2026-12-21')
+        self.assertEqual(with_none.to_json(), without.to_json())
+
+
 if __name__ == '__main__':
     unittest.main()
