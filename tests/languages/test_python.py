@@ -1,4 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
+# Needs: xlsxwriter
 """`import safeguard`, with all that a caller can give wrongly. The wheel for Windows passes this too."""
 import _thread
 import concurrent.futures

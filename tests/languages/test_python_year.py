@@ -1,4 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
+# Needs: xlsxwriter
 """`safeguard.Year`, and through it the verb "year" of the JSON interface."""
 import base64
 import datetime

@@ -1,10 +1,12 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Finds which of the tests' tools are missing, and which test scripts need them. Meson runs it at setup.
 
-Usage: find_missing.py REQUIREMENTS TESTS-FOLDER TABLE
+Usage: find_missing.py REQUIREMENTS TESTS-FOLDER TABLE [LIBRARY...]
+Each LIBRARY is an optional one that this build does not have.
 
-It prints a line for each missing program or Python module: its name, its part of REQUIREMENTS and the scripts that
-need it, with tabs between them. TABLE gets a line for each such script and tool, for skip-if-missing.
+It prints a line for each missing program, Python module or library: its name, its part of REQUIREMENTS and the
+scripts that need it, with tabs between them. TABLE gets a line for each such script and tool, for
+skip-if-missing.
 
 A script needs each module that it imports without indentation, and each tool on a line such as "# Needs: curl gjs".
 It also needs whatever the helpers that it imports need.
@@ -17,7 +19,7 @@ import re
 import shutil
 import sys
 
-IS_FOUND = {'program': shutil.which, 'module': importlib.util.find_spec}
+WAYS = ('program', 'module', 'library')
 IMPORT = re.compile(r'^(?:from (\w+)[\w.]* import |import (\w+))', re.M)
 NEEDS = re.compile(r'^# Needs: (.+)', re.M)
 # Where the scripts are, from the tests' folder. Meson also runs a few generators, to check their output.
@@ -26,15 +28,17 @@ SCRIPTS = ('*/*.py', '*/*/*.py', '*/*.sh', '../doc/*.py', '../bindings/*.py')
 BUILD_PARTS = ('running', 'http')
 
 
-def find_missing(requirements):
+def find_missing(requirements, absent_libraries):
     """Gives the way to look for each missing tool, and its part."""
+    is_found = {'program': shutil.which, 'module': importlib.util.find_spec,
+                'library': lambda name: name not in absent_libraries}
     missing, part = {}, None
     for line in requirements.read_text(encoding='utf-8').splitlines():
         if line.startswith('['):
             part = line.strip('[]')
         elif line and not line.startswith('#') and part not in BUILD_PARTS:
             way, tool = line.split()[:2]
-            if way in IS_FOUND and not IS_FOUND[way](tool):
+            if way in WAYS and not is_found[way](tool):
                 missing[tool] = way, part
     return missing
 
@@ -50,7 +54,7 @@ def find_needs(scripts):
         imported = {first or second for first, second in IMPORT.findall(text)} - {script.stem}
         declared = ' '.join(NEEDS.findall(text)).split()
         # An import never needs a program, even if it has the same name, as sqlite3 does.
-        needs[script] = {*itertools.product(['module'], imported), *itertools.product(IS_FOUND, declared)}
+        needs[script] = {*itertools.product(['module'], imported), *itertools.product(WAYS, declared)}
         # A helper in the script's own folder hides any other with that name.
         helpers[script] = [helper for name in imported for helper in named[name]
                            if helper.parent == script.parent or script.with_name(helper.name) not in named[name]]
@@ -69,8 +73,8 @@ def is_test(script, declarations):
     return script.parent.name != 'bench' and re.search(rf"['/]{re.escape(script.name)}'", declarations) is not None
 
 
-def main(requirements, folder, table):
-    missing = find_missing(requirements)
+def main(requirements, folder, table, absent_libraries):
+    missing = find_missing(requirements, absent_libraries)
     scripts = sorted(path for pattern in SCRIPTS for path in folder.glob(pattern))
     needs = find_needs(scripts) if missing else {}
     declarations = ''.join(path.read_text(encoding='utf-8') for path in folder.glob('*/meson.build'))
@@ -84,4 +88,4 @@ def main(requirements, folder, table):
 
 
 if __name__ == '__main__':
-    main(*map(pathlib.Path, sys.argv[1:]))
+    main(*map(pathlib.Path, sys.argv[1:4]), sys.argv[4:])

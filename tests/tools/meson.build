@@ -2,9 +2,14 @@
 # A test whose tool is missing is skipped. doc/reference/testing.md says how a test declares what it needs.
 skip = find_program('skip')
 skipped_scripts = meson.current_build_dir() / 'skipped-scripts.txt'
+absent_libraries = [
+  xlsx_dep.found() ? [] : 'xlsxwriter',
+  freexl_dep.found() or host_machine.system() != 'linux' ? [] : 'freexl',
+  has_http ? [] : 'libmicrohttpd',
+]
 missing_tools = {}
 foreach line : run_command(python, '-B', files('find_missing.py', '../../.ci/requirements.txt'),
-    meson.project_source_root() / 'tests', skipped_scripts, check: true).stdout().split('\n')
+    meson.project_source_root() / 'tests', skipped_scripts, absent_libraries, check: true).stdout().split('\n')
   if line != ''
     tool = line.split('\t')
     missing_tools += {tool[0]: {'part': tool[1], 'scripts': tool[2].split()}}

@@ -19,6 +19,7 @@ program  keyword           a program with the name of a module
 module   sys               a module that is always there
 module   no_such_module    a module
 library  no-such-library   a library
+library  linked            a library that the build has
 '''
 SCRIPTS = {
     'a/test_ready.py': f'{NEEDS} sh\nimport keyword\nimport sys\nimport helper\nraise SystemExit(5)',
@@ -28,7 +29,7 @@ SCRIPTS = {
     'a/test_both.py': f'{NEEDS} sh no-such-program\nimport shared',
     'b/shared.py': 'import helper',
     'b/helper.py': 'import no_such_module',
-    'b/check.sh': f'{NEEDS} no-such-program',
+    'b/check.sh': f'{NEEDS} no-such-program no-such-library linked',
     '../doc/generate.py': 'import no_such_module',
     'a/meson.build': "test('generated', python, args: files('../../doc/generate.py'))",
     'b/meson.build': "test('check', find_program('check.sh'))",
@@ -42,8 +43,8 @@ class ToolsTest(unittest.TestCase):
             (self.folder / name).parent.mkdir(parents=True, exist_ok=True)
             (self.folder / name).write_text(text + '\n')
         self.table = self.folder / 'table.txt'
-        self.found = subprocess.check_output([sys.executable, HERE / 'find_missing.py',
-                                              self.folder / 'requirements.txt', self.folder, self.table], text=True)
+        arguments = [self.folder / 'requirements.txt', self.folder, self.table, 'no-such-library']
+        self.found = subprocess.check_output([sys.executable, HERE / 'find_missing.py', *arguments], text=True)
 
     def start(self, script, required=''):
         # Meson does not tidy the paths that it passes.
@@ -55,7 +56,8 @@ class ToolsTest(unittest.TestCase):
         self.assertEqual([line.split('\t') for line in self.found.splitlines()],
                          [['no-such-program', 'testing', 'a/test_both.py b/check.sh'],
                           ['keyword', 'testing', ''],
-                          ['no_such_module', 'testing', '../doc/generate.py a/test_both.py a/test_direct.py']])
+                          ['no_such_module', 'testing', '../doc/generate.py a/test_both.py a/test_direct.py'],
+                          ['no-such-library', 'testing', 'b/check.sh']])
 
     def test_a_skipped_test_names_its_tools(self):
         done = self.start('a/test_both.py')
