@@ -23,6 +23,10 @@ steps:
   turned-eighteen: [COUNCIL date-of-birth=2007-03-20; became-looked-after; wait 30]
   private-fostering-visit-later: [COUNCIL; private-fostering-notified; private-fostering-visited; private-fostering-a-year-old]
 notices:
+  conference-still-needed:
+    - >-
+      COUNCIL; strategy-discussion; section-47-enquiry-completed conference=yes; strategy-discussion;
+      section-47-enquiry-completed conference=no
   history: [COUNCIL; referral-received; no-further-action; wait 30; referral-received]
   early-help-on-plan: [COUNCIL; child-protection-plan-began; early-help-began]
   assessment-beside-early-help: [COUNCIL; referral-received; early-help-began]
