@@ -122,9 +122,10 @@ task('the budget’s bar stays on the screen', () => pages, async ({open, check}
   const page = await openRecords(await open(), [recordOf('fund', 'F-2', [['received', '2026-05-01', {from: 'police', pence: 30000000}],
     ['budgeted', '2026-05-01', {heading: 'staffing', pence: 25000000}], ['spent', '2026-10-01', {heading: 'staffing', pence: 12000000}]])]);
   for (const distance of [0, 1000]) {
-    await page.locator('#fund-budget .sg-scroll').evaluate((table, left) => table.scrollTo({left}), distance);
+    await page.locator('#fund-budget .sg-scroll').evaluate((node, left) => node.scrollTo({left}), distance);
+    const table = await page.locator('#fund-budget .sg-scroll').boundingBox();
     const [spent, budget] = await Promise.all(['amount', 'target'].map(part => page.locator(`#fund-budget td .sg-bar__${part}`).boundingBox()));
-    assert.ok(budget.x >= 0 && budget.x + budget.width <= page.viewportSize().width, JSON.stringify(budget));
+    assert.ok(budget.x >= table.x - 1 && budget.x + budget.width <= table.x + table.width + 1, JSON.stringify(budget));
     assert.equal(Math.round(100 * spent.width / budget.width), 48);
   }
   await check('budget-bar');
