@@ -129,6 +129,9 @@ class OldPacks(OldRulesTest):
         before, after = (record.evaluate(day).summary for day in (first - datetime.timedelta(1), first))
         self.assertNotIn('months old', before.caveat)
         self.assertIn('12 months old', after.caveat)
+        # The advice changes before a weekend or a holiday, so compare the same day of the week, well before Christmas.
+        before = record.evaluate(first - datetime.timedelta(weeks=5)).summary
+        self.assertNotIn('months old', before.caveat)
         self.assertEqual((after.headline, after.urgency, after.safety_notices, after.other_notices),
                          (before.headline, before.urgency, before.safety_notices, before.other_notices))
         self.assertIn('4 years old', str(record.evaluate(years_after(PACKS, 4)).summary))
