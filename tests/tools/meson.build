@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-# A test whose tool is missing is skipped. doc/reference/testing.md says how a test declares what it needs.
+# A test whose tool is missing is skipped. doc/hacking/testing.md says how a test declares what it needs.
 skip = find_program('skip')
 skipped_scripts = meson.current_build_dir() / 'skipped-scripts.txt'
 absent_libraries = [
