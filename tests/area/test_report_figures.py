@@ -98,7 +98,15 @@ class Actions(unittest.TestCase):
         page = report(first, second).to_html()
         self.assertRegex(page, r'Of the 2 completed actions[^.]* 1 was on time \(50%\)')
         self.assertIn('leave out 1 completed action,', page)
-        self.assertNotIn('not known if on time', report(first).to_html())
+        self.assertIn('Completed on time or late', page)
+        self.assertNotIn('Completed on time or late', report(first).to_html())
+
+    def test_the_files_keep_their_headings(self):
+        first, second = self.minutes(('2025-09-09', {}))
+        for name in 'actions_by_source', 'actions_by_priority':
+            usual, extended = (next(csv.reader(io.StringIO(report(*records).to_csv()[name])))
+                               for records in ([first], [first, second]))
+            self.assertEqual(extended[:-1], usual)
 
 
 class Reserve(unittest.TestCase):
