@@ -67,6 +67,21 @@ class AgreedDates(unittest.TestCase):
                     self.assertEqual(overdue(area, records, '2025-10-02'), [due])
                     self.assertNotIn(due, overdue(area, [*records, meet(area, due)], '2025-10-02'))
 
+    def test_an_extra_meeting_does_not_remove_a_date_to_come(self):
+        area = AREAS['quarterly']
+        records = [partnership(area, '2025-04-02', '2025-05-13'), meet(area, '2025-05-06')]
+        self.assertEqual(year_rows(area, records, '2025-05-13'), [('2025-05-13', 'Due')])
+        self.assertEqual(overdue(area, records, '2025-05-14'), [])
+
+    def test_a_meeting_that_was_brought_forward_can_be_recorded(self):
+        area = AREAS['quarterly']
+        for is_saved in False, True:
+            record, meeting = partnership(area, '2025-04-02', '2025-05-13'), meet(area, '2025-04-22')
+            if is_saved:
+                record.update_from(meeting)
+            record.add('duty-done', at='2025-04-22', duty=DUTY)
+            self.assertEqual(overdue(area, [record, meeting], '2025-06-01'), [], is_saved)
+
     def test_only_a_meeting_that_the_group_held_counts(self):
         area = AREAS[None]
         planned, cancelled = area.create('meeting', 'M1'), area.create('meeting', 'M2')
@@ -79,8 +94,9 @@ class AgreedDates(unittest.TestCase):
 
     def test_a_register_counts_too(self):
         area = AREAS[None]
-        for held, expected in ('13/05/2025', []), ('10/04/2025', ['2025-05-13']):
-            register = f'Group,Meeting date,Agency,Attended\nExecutive,{held},Police,Present\n'.encode()
+        for held, mark, expected in (('13/05/2025', 'Present', []), ('10/04/2025', 'Present', ['2025-05-13']),
+                                     ('13/05/2025', 'Apologies', ['2025-05-13'])):
+            register = f'Group,Meeting date,Agency,Attended\nExecutive,{held},Police,{mark}\n'.encode()
             rows = year_rows(area, [partnership(area, '2025-04-02', '2025-05-13'), register], '2025-06-01')
             self.assertEqual(([due for due, note in rows if note == 'Overdue'], len(rows)), (expected, 1))
 
@@ -114,11 +130,19 @@ class Year(unittest.TestCase):
 
     def test_a_meeting_in_both_records_counts_once(self):
         area = AREAS['twice a year']
+        for entered in '2025-05-13', '2025-05-14', '2025-05-27':
+            record = partnership(area)
+            record.add('duty-done', at=entered, duty=DUTY)
+            records = [record, meet(area, '2025-05-13')]
+            self.assertEqual(year_rows(area, records, '2025-12-01'), [('2026-03-31', 'Due')], entered)
+            self.assertEqual(year_rows(area, [*records, meet(area, '2025-11-11')], '2025-12-01'),
+                             [('2027-03-31', 'Later')], entered)
+
+    def test_a_late_entry_does_not_hide_a_missed_meeting(self):
+        area = AREAS['twice a year']
         record = partnership(area)
-        record.add('duty-done', at='2025-05-13', duty=DUTY)
-        records = [record, meet(area, '2025-05-13')]
-        self.assertEqual(year_rows(area, records, '2025-12-01'), [('2026-03-31', 'Due')])
-        self.assertEqual(year_rows(area, [*records, meet(area, '2025-11-11')], '2025-12-01'), [('2027-03-31', 'Later')])
+        record.add('duty-done', at='2025-04-02', duty=DUTY)
+        self.assertIn('2026-03-31', [due for due, _ in year_rows(area, [record, meet(area, '2025-04-01')], '2026-05-01')])
 
     def test_the_report_keeps_its_due_date(self):
         area = AREAS[None]

@@ -6,6 +6,9 @@
 #include "safeguard-team-duty-private.h"
 
 #define SAFEGUARD_EVENT_DUTY_DONE "duty-done"
+/* A partnership's record gives no id for a meeting. So a date that it agreed, or a `duty-done`, is
+ * taken to be for a meeting that was held up to this many days earlier. */
+#define SAFEGUARD_SAME_MEETING_DAYS 14
 
 /* Fails with UNKNOWN_EVENT unless @type completes a duty. (transfer full) */
 SafeguardFields *

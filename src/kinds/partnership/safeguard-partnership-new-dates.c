@@ -8,9 +8,6 @@
 #include "safeguard-new-date-private.h"
 #include "safeguard-policy-processes-private.h"
 
-/* A meeting that is held up to this many days before an agreed date is the one that was agreed. */
-#define MAX_DAYS_EARLY 14
-
 static gboolean
 recurs (const SafeguardTimescaleRule *rule)
 {
@@ -77,29 +74,42 @@ use_new_date (SafeguardPlan *plan, SafeguardChecklistItem *item, const Safeguard
 
 /* --- meetings that other records show as held */
 
-/* The set of dates on which they show that the group with the duty @id met. (transfer full) */
+/* The set of dates on which only they show that the group with the duty @id met. (transfer full) */
 static GHashTable *
 list_held_elsewhere (SafeguardResult *result, const char *id)
 {
   const GPtrArray *events = safeguard_history_get_events (result->context.history);
   gboolean is_meeting = safeguard_policy_is_meeting (result->context.policy, id);
+  g_autoptr (GHashTable) own = g_hash_table_new (NULL, NULL);
   GHashTable *days = g_hash_table_new (NULL, NULL);
 
   for (guint i = 0; is_meeting && i < events->len; i++)
-    if (g_strcmp0 (safeguard_event_peek_particular (events->pdata[i], "duty"), id) == 0
-        && safeguard_event_id_is_copy (safeguard_event_get_id (events->pdata[i])))
-      g_hash_table_add (days, GUINT_TO_POINTER (safeguard_event_get_day_number (events->pdata[i])));
+    {
+      SafeguardEvent *event = events->pdata[i];
+      gpointer day = GUINT_TO_POINTER (safeguard_event_get_day_number (event));
+
+      if (g_strcmp0 (safeguard_event_peek_particular (event, "duty"), id) != 0)
+        continue;
+      if (!safeguard_event_id_is_copy (safeguard_event_get_id (event)))
+        g_hash_table_add (own, day);
+      if (g_hash_table_contains (own, day))
+        g_hash_table_remove (days, day);
+      else
+        g_hash_table_add (days, day);
+    }
 
   return days;
 }
 
-/* The next date is often agreed at a meeting, which is then not the one that it is for. */
+/* The next date is often agreed at a meeting, which is then not the one that it is for. An early
+ * meeting may be an extra one, so the agreed date stays until it has passed. */
 static gboolean
-is_agreed_meeting (const SafeguardNewDate *date, SafeguardDayNumber held)
+is_agreed_meeting (const SafeguardNewDate *date, SafeguardDayNumber held, SafeguardDayNumber today)
 {
-  return held >= date->agreed
-         || (held > safeguard_event_get_day_number (date->event)
-             && held + MAX_DAYS_EARLY >= date->agreed);
+  gboolean may_be_brought_forward = held > safeguard_event_get_day_number (date->event)
+                                    && held + SAFEGUARD_SAME_MEETING_DAYS >= date->agreed;
+
+  return held >= date->agreed || (may_be_brought_forward && today > date->agreed);
 }
 
 /* The latest date that was agreed after the record's own last entry for the duty, unless that
@@ -134,8 +144,10 @@ find_date_still_to_keep (SafeguardResult *result,
       latest = g_steal_pointer (&date);
     }
 
-  return latest != NULL && !is_agreed_meeting (latest, last_held) ? g_steal_pointer (&latest)
-                                                                  : NULL;
+  if (latest == NULL || is_agreed_meeting (latest, last_held, result->context.at.day))
+    return NULL;
+
+  return g_steal_pointer (&latest);
 }
 
 /* An earlier meeting must not end a date that was agreed for a later one. */

@@ -5,15 +5,26 @@
 #include "safeguard-error-parts-private.h"
 #include "safeguard-update-private.h"
 
+/* A list of dates may be only a plan, and apologies are sent in advance, so neither ends a task. */
+static gboolean
+was_attended (const SafeguardYearMeeting *meeting)
+{
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearSeat, seat, meeting->seats)
+    if (seat->presence == SAFEGUARD_YEAR_PRESENCE_CAME
+        || seat->presence == SAFEGUARD_YEAR_PRESENCE_DEPUTY)
+      return TRUE;
+
+  return FALSE;
+}
+
 void
 safeguard_office_pass_on_meetings (SafeguardOffice *self, const GArray *loaded)
 {
   g_autoptr (GArray) held = g_array_new (FALSE, FALSE, sizeof (SafeguardHeldMeeting));
 
-  /* A list of dates may be only a plan, so it cannot end a task. A register shows who came. */
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, self->records->meetings)
     if (meeting->record == NULL && meeting->group != NULL && !meeting->is_cancelled
-        && meeting->day > SAFEGUARD_SOME_DAY && meeting->seats->len > 0)
+        && meeting->day > SAFEGUARD_SOME_DAY && was_attended (meeting))
       g_array_append_vals (held, &(SafeguardHeldMeeting){meeting->group, meeting->day}, 1);
   SAFEGUARD_OFFICE_FOREACH (SafeguardLoadedRecord, one, loaded)
     {

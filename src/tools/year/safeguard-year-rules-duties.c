@@ -106,6 +106,17 @@ find_group (const Duties *self, const char *id)
   return NULL;
 }
 
+/* Whether a `duty-done` on @day may be a late entry for one of the meetings in @held. */
+static gboolean
+may_repeat_meeting (GHashTable *held, SafeguardDayNumber day)
+{
+  for (guint i = 1; i <= SAFEGUARD_SAME_MEETING_DAYS; i++)
+    if (g_hash_table_contains (held, GUINT_TO_POINTER (day - i)))
+      return TRUE;
+
+  return FALSE;
+}
+
 /* Adds one event for each date on which @group met, whichever record or sheet shows it. */
 static void
 add_meetings (const Duties *self,
@@ -113,14 +124,18 @@ add_meetings (const Duties *self,
               const char *group,
               SafeguardRecord *done)
 {
-  g_autoptr (GHashTable) days = g_hash_table_new (NULL, NULL);
+  g_autoptr (GHashTable) days = g_hash_table_new (NULL, NULL), held = g_hash_table_new (NULL, NULL);
+  gboolean is_counted = rule->repeats.times > 1;
   GHashTableIter each;
   gpointer day;
 
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, self->asked->records->meetings)
     if (meeting->day > SAFEGUARD_SOME_DAY && g_strcmp0 (meeting->group, group) == 0
         && safeguard_year_meeting_was_held (meeting, self->asked->on))
-      g_hash_table_add (days, GUINT_TO_POINTER (meeting->day));
+      {
+        g_hash_table_add (days, GUINT_TO_POINTER (meeting->day));
+        g_hash_table_add (held, GUINT_TO_POINTER (meeting->day));
+      }
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, self->asked->records->counted)
     {
       const GPtrArray *items = get_items (self->asked, stored);
@@ -129,7 +144,8 @@ add_meetings (const Duties *self,
         {
           const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
 
-          if (item->done != 0 && g_strcmp0 (item->subject, rule->id) == 0)
+          if (item->done != 0 && g_strcmp0 (item->subject, rule->id) == 0
+              && !(is_counted && may_repeat_meeting (held, item->done)))
             g_hash_table_add (days, GUINT_TO_POINTER (item->done));
         }
     }
