@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#define MAX_WORDS_IN_KEY 3
+
 void
 safeguard_scraps_begin (SafeguardScraps *self, const char *text, gsize length)
 {
@@ -142,25 +144,33 @@ skip_word (const char *at)
   return at;
 }
 
-/* The end of the key that starts at @at, or NULL if there is no key. In a list, text that is cut
- * off is a value. */
+/* The end of the key that starts at @at, or NULL if there is no key. Text that is cut off is a
+ * value if it is in a list, or is too long for a key. */
 static const char *
 skip_key (const char *at, gboolean is_in_list)
 {
   gboolean is_quoted = *at == '"' || *at == '\'';
-  const char *end = skip_word (at + is_quoted);
-  gboolean is_one_word = *end == '\0' || *end == *at;
+  const char *end
+      = is_quoted ? at + 1 + strcspn (at + 1, *at == '"' ? "\"{}[]," : "'{}[],") : skip_word (at);
+  guint n_words = 1;
 
-  if (is_quoted)
-    {
-      end += strcspn (end, *at == '"' ? "\"{}[]," : "'{}[],");
-      end += *end == *at;
-    }
-  end = skip_spaces (end);
+  for (const char *c = at; c < end; c++)
+    n_words += *c == ' ';
+  end = skip_spaces (end + (is_quoted && *end == *at));
   if (*end == ':')
     return end + 1;
 
-  return *end == '\0' && is_quoted && is_one_word && !is_in_list ? end : NULL;
+  return *end == '\0' && is_quoted && n_words <= MAX_WORDS_IN_KEY && !is_in_list ? end : NULL;
+}
+
+/* The end of one word in quotation marks and its colon, or NULL. It is a key even if the comma
+ * before it is missing. */
+static const char *
+skip_quoted_word_key (const char *at)
+{
+  const char *end = *at == '"' ? skip_word (at + 1) : at;
+
+  return end > at + 1 && end[0] == '"' && end[1] == ':' ? end + 2 : NULL;
 }
 
 /* Skips a value with no quotation marks, such as "false". */
@@ -187,10 +197,23 @@ char *
 safeguard_unparsed_dup_values (const char *text)
 {
   GString *values = g_string_new (NULL);
+  g_autofree char *json = g_strchug (g_strdup (text));
   gboolean is_in_list = FALSE;
 
-  for (const char *at = text; *at != '\0';)
+  /* Some programs encode their JSON twice. */
+  if (json[0] == '"' && (json[1] == '{' || json[1] == '['))
+    safeguard_unparsed_unescape (json);
+  for (const char *at = json; *at != '\0';)
     {
+      const char *after_word_key = skip_quoted_word_key (at);
+
+      if (after_word_key != NULL)
+        {
+          at = skip_literal (after_word_key);
+          end_line (values);
+          continue;
+        }
+
       char mark = *at++;
 
       if (strchr ("{}[]", mark) != NULL)

@@ -4,6 +4,9 @@
 
 #include "safeguard-ruling-private.h"
 
+/* Whether the text values in its payload, readable or not, may describe immediate danger. */
+gboolean safeguard_event_may_describe_danger (SafeguardEvent *event);
+
 /* Call these before @ruling is shared, with the record @input locked. */
 
 /* Adds a notice that names the events. It is enough if a temporary record has read their text. */

@@ -33,6 +33,17 @@ name_event (SafeguardEvent *event)
   return g_strdup_printf ("'%.80s' on %s", safeguard_event_get_event_type (event), date);
 }
 
+gboolean
+safeguard_event_may_describe_danger (SafeguardEvent *event)
+{
+  if (safeguard_event_get_payload (event) == NULL)
+    return FALSE;
+
+  g_autofree char *text = safeguard_event_recover_text (event);
+
+  return safeguard_words_read_prose (text, SAFEGUARD_PROSE_FOR_DANGER) >= SAFEGUARD_PROSE_TOO_LONG;
+}
+
 void
 safeguard_ruling_name_unreadable (gpointer ruling, gpointer input)
 {
@@ -69,9 +80,7 @@ safeguard_ruling_check_unreadable (gpointer ruling, gpointer input)
 
   for (guint i = events->len; self->unreadable_danger == NULL && i-- > 0;)
     {
-      g_autofree char *text = safeguard_event_recover_text (events->pdata[i]);
-
-      if (safeguard_words_read_prose (text, SAFEGUARD_PROSE_FOR_DANGER) < SAFEGUARD_PROSE_TOO_LONG)
+      if (!safeguard_event_may_describe_danger (events->pdata[i]))
         continue;
 
       g_autofree char *name = name_event (events->pdata[i]);

@@ -12,8 +12,8 @@ GOVERNANCE = POLICY.governance
 DANGER = 'he is being attacked right now'
 # Each is how to make the input, how to assess it, and an event that it accepts with any payload.
 CHECKED_BY_RECORD = [
-    (lambda: Safeguard.Concern(POLICY.thresholds, present=['additional-need']), POLICY.thresholds.assess_at,
-     'referral-received'),
+    (lambda: Safeguard.Concern(POLICY.thresholds, present=['additional-need']), POLICY.thresholds.assess_at, event)
+    for event in ('referral-received', 'seen-at-hospital', 'return-home-interview-declined')] + [
     (lambda: Safeguard.Incident(POLICY.reviews, present=['child-seriously-harmed']), POLICY.reviews.assess_at,
      'authority-aware'),
     (lambda: Safeguard.Journey(POLICY.journeys, 'c-1'), POLICY.journeys.follow_at, 'referral-received')]
@@ -33,9 +33,12 @@ EMPTY = ['', ' \n', 'null']
 WITH_DANGER = [f'{{"reason": "{DANGER}', f'[{{"reason": "{DANGER}"}}]', DANGER, f'"{DANGER}"',
                f'{{"size": "5" tall", "child-died": false, "reason": "{DANGER}"}}',
                f'{{"reason": "she said "{DANGER}" and hung up"}}', f"{{'seen': False, 'reason': '{DANGER}",
-               '{"reason": "he is being\\u0020attacked right now\\u00']
+               '{"reason": "he is being\\u0020attacked right now\\u00', json.dumps(json.dumps({'reason': DANGER})),
+               f'{{"reason": "she said "help", "{DANGER}']
 WITHOUT_DANGER = ['{"child-died": false', '{"immediate-danger": false, "overdose": false, "child-died', '{"child-died"',
                   "{'not-breathing': False, 'te", '{"size": "5" tall", "child-died": false}', '[1]', '12',
+                  json.dumps(json.dumps({'not-breathing': False, 'immediate-danger': False})),
+                  '{"Child died": "No", "Not breathing', '{"a": "x" "not-breathing": false}',
                   '{"reason": "The meeting was moved to Tuesd']
 
 
@@ -105,7 +108,7 @@ class PayloadTest(unittest.TestCase):
         self.assertIn('47 more', notice)
 
     def test_an_unknown_event_says_where_the_events_are_listed(self):
-        for make in [handle[0] for handle in ACCEPTING[:5] + REJECTING[:3]]:
+        for make in [handle[0] for handle in ACCEPTING[:-2] + REJECTING[:3]]:
             with self.assertRaises(GLib.Error) as caught:
                 make().append_event('no-such-step', DAY)
             self.assertEqual(caught.exception.nick, 'unknown-event')

@@ -9,6 +9,7 @@
 #include "safeguard-readings-private.h"
 #include "safeguard-patterns-private.h"
 #include "safeguard-concern-endings-private.h"
+#include "safeguard-unreadable-events-private.h"
 
 static gconstpointer
 find_event_rule (SafeguardConcern *concern, const char *name)
@@ -32,6 +33,15 @@ safeguard_concern_facts_start_work (SafeguardConcern *concern)
   return safeguard_patterns_may_match (concern->thresholds, facts);
 }
 
+/* In a record, a hospital visit could end other steps too. So the record gets only the one that
+ * treats an overdose, and any whose text it needs to warn about. */
+static gboolean
+is_needless_visit (SafeguardEvent *event, SafeguardEvent *treatment)
+{
+  return safeguard_concern_is_hospital_visit (event) && event != treatment
+         && !safeguard_event_may_describe_danger (event);
+}
+
 /* A record has the ids of events, and a handle also accepts their other names. */
 static gboolean
 import_events (SafeguardAreaRecord *record, gpointer input, GError **error)
@@ -46,9 +56,7 @@ import_events (SafeguardAreaRecord *record, gpointer input, GError **error)
       const char *type = safeguard_event_get_event_type (events->pdata[i]);
       g_autofree char *id = NULL;
 
-      /* In a record, a visit could end other steps too. */
-      if (SAFEGUARD_IS_CONCERN (input) && safeguard_concern_is_hospital_visit (events->pdata[i])
-          && events->pdata[i] != treatment)
+      if (SAFEGUARD_IS_CONCERN (input) && is_needless_visit (events->pdata[i], treatment))
         continue;
       if (SAFEGUARD_IS_INCIDENT (input))
         id = safeguard_reviews_understand_event (SAFEGUARD_INCIDENT (input)->reviews, type, NULL);
