@@ -82,6 +82,18 @@ class RoundsTest(unittest.TestCase):
                     self.assertNotIn(LEEDS.date(back + 3), step_dates(result))
                     self.assertEqual(sum(due in notice for notice in result.summary.notices), n_notices)
 
+    def test_a_later_interview_does_not_make_a_declined_one_late(self):
+        events = [(BACK, 0), (DECLINED, 1), (MISSING, 20), (BACK, 21)]
+        self.assertEqual(count(LEEDS.ask_concern({}, events + [(HELD, 22)], 40), 'clock-met-late'), 0)
+        self.assertEqual(count(LEEDS.ask_concern({}, events + [(HELD, 30)], 40), 'clock-met-late'), 1)
+        result = LEEDS.ask_concern({}, events, 40)
+        self.assertEqual(read_day(result, 'return-home-interview'), ('2026-10-01', 'overdue'))
+
+    def test_each_round_that_ended_undone_has_a_notice(self):
+        result = LEEDS.ask_concern({}, [(BACK, 0), (DECLINED, 10), (MISSING, 20), (BACK, 21), (DECLINED, 30)], 40)
+        for due in '10 Sep 2026', '1 Oct 2026':
+            self.assertEqual(sum(due in notice for notice in result.summary.notices), 1)
+
     def test_a_second_assessment_has_only_a_notice(self):
         events = [('referral-received', 0), ('referral-decided', 1), ('assessment-completed', 20),
                   ('referral-received', 60), ('referral-decided', 61)]

@@ -60,7 +60,7 @@ gboolean safeguard_handle_is_round (const SafeguardHandleCheck *self,
  */
 gboolean safeguard_handle_is_replaced (const SafeguardHandleCheck *self,
                                        const SafeguardClock *clock);
-/* Adds a notice for each round that ended without being done. */
+/* Adds a notice for the latest rounds that ended without being done. */
 void safeguard_handle_name_undone_rounds (const SafeguardHandleCheck *self,
                                           SafeguardSummaryParts *summary);
 

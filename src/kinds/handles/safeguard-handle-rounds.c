@@ -5,6 +5,8 @@
 #include "safeguard-clock-private.h"
 #include "safeguard-concern-endings-private.h"
 
+#define MAX_UNDONE_NOTICES 3
+
 /* The events that replace the timescale of @clock. It is NULL if the handle follows no rounds. */
 static const SafeguardNode *
 find_rule (const SafeguardClock *clock)
@@ -122,15 +124,15 @@ safeguard_handle_take_latest_rounds (SafeguardHandleCheck *self, GPtrArray *cloc
       gboolean has_later_round = rounds.latest != NULL && is_unfinished (rounds.latest)
                                  && rounds.latest->clock->started.day > own->started.day;
 
-      if (is_still_open || is_only_sign_of_lateness (own))
-        continue;
-      if (has_later_round)
-        safeguard_handle_take_clock (self, clocks, i, rounds.latest->clock);
-      else if (own->dates.met.day == 0 && was_declined (self, rounds.own))
+      /* The handle's own rules would take a later round's interview for this one's. */
+      if (was_declined (self, rounds.own))
         {
           rounds.own->clock->state = SAFEGUARD_CLOCK_STATE_NOT_APPLICABLE;
-          safeguard_handle_take_clock (self, clocks, i, rounds.own->clock);
+          g_set_object ((SafeguardClock **)&clocks->pdata[i], rounds.own->clock);
+          self->has_new_clocks = TRUE;
         }
+      if (has_later_round && !is_still_open && !is_only_sign_of_lateness (clocks->pdata[i]))
+        safeguard_handle_take_clock (self, clocks, i, rounds.latest->clock);
     }
 }
 
@@ -139,21 +141,21 @@ safeguard_handle_name_undone_rounds (const SafeguardHandleCheck *self,
                                      SafeguardSummaryParts *summary)
 {
   const GPtrArray *items = safeguard_result_peek_plan (self->result)->items;
-  const SafeguardClock *last = NULL;
+  guint n_named = 0;
 
-  for (guint i = 0; i < items->len; i++)
+  for (guint i = items->len; i-- > 0 && n_named < MAX_UNDONE_NOTICES;)
     {
       const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
 
-      if (item->is_ended_undone && item->clock != NULL && is_round_of (self, item, item->clock))
-        last = item->clock;
+      if (!item->is_ended_undone || item->clock == NULL || !is_round_of (self, item, item->clock))
+        continue;
+
+      g_autofree char *due = safeguard_day_number_to_text (item->clock->dates.due.day);
+      g_autofree char *notice
+          = g_strdup_printf ("%s: this was due on %s, and ended without being recorded as done.",
+                             item->clock->rule->name, due);
+
+      n_named++;
+      safeguard_summary_add_notice (summary, notice);
     }
-  if (last == NULL)
-    return;
-
-  g_autofree char *due = safeguard_day_number_to_text (last->dates.due.day);
-  g_autofree char *notice = g_strdup_printf (
-      "%s: this was due on %s, and ended without being recorded as done.", last->rule->name, due);
-
-  safeguard_summary_add_notice (summary, notice);
 }
