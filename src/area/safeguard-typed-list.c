@@ -11,8 +11,6 @@
 /* Longer runs of parts are not compared with the record's names. */
 #define MAX_PARTS_IN_NAME 8
 
-static const char *const lists_of_organisations[] = {"agencies", "parties", "conflicts", NULL};
-
 /* The text between two commas that could divide the list. */
 typedef struct
 {
@@ -29,6 +27,14 @@ typedef struct
   gboolean is_guess;
 } Reading;
 
+static gboolean
+lists_organisations (const SafeguardField *field)
+{
+  static const char *const names[] = {"agencies", "parties", "conflicts", NULL};
+
+  return g_strv_contains (names, field->name);
+}
+
 gboolean
 safeguard_typed_list_applies (const SafeguardField *field, const SafeguardNode *value)
 {
@@ -38,10 +44,32 @@ safeguard_typed_list_applies (const SafeguardField *field, const SafeguardNode *
          && value->text[strspn (value->text, ", \t\r\n")] != '\0';
 }
 
-/* A comma between digits or inside brackets never divides a list. (transfer full) */
+static guint
+follow_brackets (guint depth, char c)
+{
+  if (strchr ("([{", c) != NULL)
+    return depth + 1;
+
+  return strchr (")]}", c) != NULL && depth > 0 ? depth - 1 : depth;
+}
+
+static gboolean
+has_unclosed_bracket (const char *text)
+{
+  guint depth = 0;
+
+  for (; *text != '\0'; text++)
+    depth = follow_brackets (depth, *text);
+
+  return depth > 0;
+}
+
+/* A comma between digits or inside brackets never divides a list. Brackets do not count if one is
+ * left open, because it would swallow the rest. (transfer full) */
 static GArray *
 find_parts (const char *text)
 {
+  gboolean brackets_count = !has_unclosed_bracket (text);
   GArray *parts = g_array_new (FALSE, FALSE, sizeof (Part));
   const char *start = text, *at = text;
   guint depth = 0;
@@ -50,11 +78,9 @@ find_parts (const char *text)
     {
       gboolean is_between_digits = at > text && g_ascii_isdigit (at[-1]) && g_ascii_isdigit (at[1]);
 
-      if (strchr ("([{", *at) != NULL)
-        depth++;
-      else if (strchr (")]}", *at) != NULL && depth > 0)
-        depth--;
-      else if (*at == ',' && depth == 0 && !is_between_digits)
+      if (brackets_count)
+        depth = follow_brackets (depth, *at);
+      if (*at == ',' && depth == 0 && !is_between_digits)
         {
           gboolean has_space = g_unichar_isspace (g_utf8_get_char (at + 1));
 
@@ -158,9 +184,8 @@ names_organisation (const Reading *self, const char *name)
 static void
 read_spaced_parts (Reading *self, const Part *parts, guint n)
 {
-  gboolean lists_organisations = g_strv_contains (lists_of_organisations, self->field->name);
   gboolean are_choices = n > 1;
-  gboolean are_organisations = lists_organisations && n >= MIN_ORGANISATIONS_IN_LIST;
+  gboolean are_organisations = lists_organisations (self->field) && n >= MIN_ORGANISATIONS_IN_LIST;
   g_autoptr (GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
 
   for (guint i = 0; i < n && (are_choices || are_organisations); i++)
@@ -176,7 +201,7 @@ read_spaced_parts (Reading *self, const Part *parts, guint n)
       are_choices = are_choices && is_choice;
       are_organisations = are_organisations && (is_choice || names_organisation (self, name));
     }
-  self->is_guess |= lists_organisations && n > 1 && !are_choices;
+  self->is_guess |= lists_organisations (self->field) && n > 1 && !are_choices;
   if (are_choices || are_organisations)
     g_ptr_array_extend_and_steal (self->items, g_steal_pointer (&names));
   else
@@ -223,7 +248,7 @@ safeguard_typed_list_store (const SafeguardContext *context,
         read_spaced_parts (&self, &g_array_index (parts, Part, first), i - first + 1);
         first = i + 1;
       }
-  *is_guess = self.is_guess;
+  *is_guess = self.is_guess || (lists_organisations (field) && has_unclosed_bracket (text));
 
   return store_items (field, items, json, error);
 }

@@ -46,6 +46,10 @@ class TypedListTest(unittest.TestCase):
             self.assertEqual(stored(record, 'agencies'), ['Oak School', 'Elm School', 'Ash School'])
             self.assertEqual(['3 names' in notice for notice in list_notices(record)], [True])
 
+    def test_an_unclosed_bracket_does_not_swallow_the_list(self):
+        record = request_returns('Oak School (north,Elm School,police')
+        self.assertEqual((len(stored(record, 'agencies')), len(list_notices(record))), (3, 1))
+
     def test_one_reply_leaves_the_other_returns_overdue(self):
         record = request_returns('Oak School, Elm School, Ash School')
         record.add('return-received', at='2026-10-20', by='Oak School')

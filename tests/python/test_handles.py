@@ -263,9 +263,17 @@ class AgreementTest(unittest.TestCase):
         self.assertNotEqual(*results)
         return {'Hospital visits'}
 
+    def ask_typed_list(self):
+        events = [('authority-aware', 0), ('information-requested', 1, {'agencies': 'police,health'})]
+        rules = LEEDS.policy.reviews
+        handle = rules.follow_at(Safeguard.Review(rules, 'r', None, events=LEEDS.date_events(events)), LEEDS.time(2))
+        self.assertEqual(['police,health' in result.to_json()
+                          for result in (handle, LEEDS.ask_record('incident', events, 2))], [True, False])
+        return {'Lists with commas'}
+
     def test_they_differ_only_as_the_manual_says(self):
         places = [Place(*place) for place in PLACES]
-        found = self.ask_unlisted_payer() | self.ask_two_rounds() | self.ask_hospital_visit()
+        found = self.ask_unlisted_payer() | self.ask_two_rounds() | self.ask_hospital_visit() | self.ask_typed_list()
         for ask in self.ask_facts, self.ask_case, self.ask_incident, self.ask_meeting, self.ask_dispute, self.ask_fund:
             for number in range(N_CASES):
                 with self.subTest(ask.__name__, number=number):
