@@ -82,7 +82,7 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument('kind', choices=KINDS, nargs='+')
     parser.add_argument('--all', action='store_true', help='also print the pairs that pass')
-    parser.add_argument('--backdated', action='store_true', help='date each entry before the task opened')
+    parser.add_argument('--backdated', action='store_true', help='date each entry before the record began')
     options, rows = parser.parse_args(), read_table()
     return int(sum(check(kind, rows, options) for kind in options.kind) > 0)
 
