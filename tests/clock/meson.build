@@ -18,5 +18,6 @@ if host_machine.system() == 'linux' and not meson.is_cross_build()
 endif
 
 # A busy or slow machine must not fail a test. One that hangs is still ended.
-add_test_setup('usual', exe_wrapper: wrapper, timeout_multiplier: 5, is_default: true)
+add_test_setup('usual', exe_wrapper: wrapper, timeout_multiplier: 5, exclude_suites: ['extended', 'repetitive'],
+  is_default: true)
 add_test_setup('everything', exe_wrapper: wrapper, timeout_multiplier: 5)
