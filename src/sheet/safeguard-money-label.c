@@ -26,22 +26,28 @@ static const struct
     {SAFEGUARD_LABEL_BALANCE,
      "^\\W*" BALANCE "\\W*($|(at|as at|as of|remaining|left|in hand)\\b)"
      "|^\\W*((surplus|deficit|underspend|overspend)\\W*)+(for the year)?$"},
-    {SAFEGUARD_LABEL_NAMED_TOTAL, "(?<!\\bin )\\b(sub)?totals?\\b"},
+    {SAFEGUARD_LABEL_NAMED_TOTAL,
+     "(?<!\\bin )\\b(sub)?totals?\\b|^\\W*(year\\W+to\\W+date|ytd|cumulative)\\W*$"},
 };
 
-/* Every cell of a ledger is tried, and few have any of the patterns' words. */
+/* Every cell of a ledger is tried, and few have a word that starts as one in the patterns does. */
 static gboolean
 may_match (const char *text)
 {
-  static const char *const parts[]
-      = {"total", "bal", "ought",   "carr",    "b/",    "c/",     "bfwd",
-         "cfwd",  "sum", "surplus", "deficit", "spend", "overall"};
+  static const char *const starts[]
+      = {"total",      "subtotal", "grandtotal", "sum",     "over",      "year", "ytd",
+         "cumulative", "bal",      "brought",    "bought",  "carr",      "b/",   "c/",
+         "bfwd",       "cfwd",     "surplus",    "deficit", "underspend"};
 
-  for (; *text != '\0'; text++)
-    for (guint i = 0; g_ascii_isalpha (*text) && i < G_N_ELEMENTS (parts); i++)
-      if ((*text | 0x20) == *parts[i]
-          && g_ascii_strncasecmp (text, parts[i], strlen (parts[i])) == 0)
-        return TRUE;
+  for (const char *c = text; *c != '\0'; c++)
+    {
+      if (!g_ascii_isalpha (*c) || (c > text && g_ascii_isalpha (c[-1])))
+        continue;
+      for (guint i = 0; i < G_N_ELEMENTS (starts); i++)
+        if ((*c | 0x20) == *starts[i]
+            && g_ascii_strncasecmp (c, starts[i], strlen (starts[i])) == 0)
+          return TRUE;
+    }
 
   return FALSE;
 }

@@ -355,8 +355,12 @@ judge_opening (Book *self, SafeguardMoneyRow *row)
                     : SAFEGUARD_ROW_OPENING;
   else
     {
+      /* The first balance may be listed after one receipt of that day, and equal it by chance. */
+      gboolean may_be_chance = first == NULL && !follows_closing && row->day == self->last_day
+                               && count_in_balance (self, row) == 1;
+
       row->role = row->is_equal || first != NULL ? SAFEGUARD_ROW_REPEATED : SAFEGUARD_ROW_OPENING;
-      row->is_in_doubt = !row->is_equal && first != NULL;
+      row->is_in_doubt = may_be_chance || (!row->is_equal && first != NULL);
     }
 }
 

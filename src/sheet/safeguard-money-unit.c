@@ -10,10 +10,11 @@ static const struct
   const char *name, *pattern;
 } units[] = {
     [SAFEGUARD_UNIT_POUNDS] = {"pounds", "£|\\b(gbp|pounds|sterling)\\b"},
-    /* Not the "K" in "K Smith", or the "000" in "£250 000". */
+    /* Not the "K" in "K Smith", or the "000" in "£250 000" or in a code such as "HC000". */
     [SAFEGUARD_UNIT_THOUSANDS]
     = {"thousands of pounds",
-       POUND_SIGN "(k|thousand)\\b|(^|[\\pL£('‘’`])[\\s,.-]*000(?!\\d)|\\s000['’]?s\\b"
+       POUND_SIGN "(k|thousand)\\b|(^|[£('‘’`]|\\bgbp|\\pL[.,]?\\s)[\\s,.-]*000(?!\\d|-\\d)"
+                  "|[\\s\\pL]000['’]?s\\b"
                   "|\\bthousands\\b|\\(k\\)|(^|[^\\d\\s]\\s+)(?-i)k$"},
     [SAFEGUARD_UNIT_MILLIONS]
     = {"millions of pounds", POUND_SIGN "(m|mn|million)\\b|\\bmillions\\b|\\(m\\)"},
@@ -57,8 +58,8 @@ safeguard_money_unit_read (const char *text)
 SafeguardMoneyUnit
 safeguard_money_unit_of_cell (SafeguardMoneyUnit self, SafeguardNumberStyle style)
 {
-  if (style.is_foreign)
-    return SAFEGUARD_UNIT_FOREIGN;
+  if (style.unit != SAFEGUARD_UNIT_POUNDS && self != SAFEGUARD_UNIT_FOREIGN)
+    self = style.unit;
   if (style.thousands == 0 || (self != SAFEGUARD_UNIT_THOUSANDS && self != SAFEGUARD_UNIT_MILLIONS))
     return self;
 

@@ -30,6 +30,34 @@ read_padding (SafeguardNumberStyle *self, const char *code)
     set_padding (self, width, decimals);
 }
 
+/* The unit in the @text that a format puts around a number. */
+static SafeguardMoneyUnit
+read_unit (const char *text)
+{
+  static const struct
+  {
+    const char *letters;
+    SafeguardMoneyUnit unit;
+  } suffixes[] = {{"k", SAFEGUARD_UNIT_THOUSANDS},
+                  {"m", SAFEGUARD_UNIT_MILLIONS},
+                  {"mn", SAFEGUARD_UNIT_MILLIONS},
+                  {"million", SAFEGUARD_UNIT_MILLIONS},
+                  {"p", SAFEGUARD_UNIT_PENCE}};
+  const char *word = text + strspn (text, DIGITS "£,.-( ");
+  gsize length = strcspn (word, ") ");
+
+  if (safeguard_names_other_currency (text))
+    return SAFEGUARD_UNIT_FOREIGN;
+  /* "£12.50p" is in pounds. */
+  for (guint i = 0; i < G_N_ELEMENTS (suffixes); i++)
+    if (length == strlen (suffixes[i].letters)
+        && g_ascii_strncasecmp (word, suffixes[i].letters, length) == 0
+        && (suffixes[i].unit != SAFEGUARD_UNIT_PENCE || strstr (text, "£") == NULL))
+      return suffixes[i].unit;
+
+  return SAFEGUARD_UNIT_POUNDS;
+}
+
 SafeguardNumberStyle
 safeguard_number_style_from_code (const char *code)
 {
@@ -61,7 +89,7 @@ safeguard_number_style_from_code (const char *code)
       self.thousands = (guint8)MIN (strspn (c + 1, ","), MAX_THOUSANDS);
     else if (*c != '\\')
       g_string_append_c (literals, *c);
-  self.is_foreign = (guint8)safeguard_names_other_currency (literals->str);
+  self.unit = (guint8)read_unit (literals->str);
 
   return self;
 }
@@ -107,7 +135,7 @@ safeguard_number_style_from_shown (const char *value, const char *shown)
       }
   if (self.thousands == 0 && shown[width + (decimals > 0 ? decimals + 1 : 0)] == '\0')
     set_padding (&self, *shown == '0' ? width : 0, decimals);
-  self.is_foreign = (guint8)safeguard_names_other_currency (shown);
+  self.unit = (guint8)read_unit (shown);
 
   return self;
 }

@@ -24,10 +24,10 @@ gboolean safeguard_sheet_display_hides_row (const SafeguardSheetDisplay *self, g
 /* How a number is shown. Every member is 0 for a number that is shown as it is stored. */
 typedef struct
 {
-  guint8 width;      /* the digits that it is padded to, as in 0110 */
-  guint8 decimals;   /* the decimal places of what may be a code, as in 1000.10 */
-  guint8 thousands;  /* how many times it is divided by 1,000 */
-  guint8 is_foreign; /* it is in another currency */
+  guint8 width;     /* the digits that it is padded to, as in 0110 */
+  guint8 decimals;  /* the decimal places of what may be a code, as in 1000.10 */
+  guint8 thousands; /* how many times it is divided by 1,000 */
+  guint8 unit;      /* the SafeguardMoneyUnit that is shown with it, as in £12k */
 } SafeguardNumberStyle;
 
 /* Reads an Excel number format, such as "0000" or "#,##0,". */

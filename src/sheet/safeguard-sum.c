@@ -60,6 +60,10 @@ refuse_amount (SafeguardError code, const char *message, GError **error)
 static char *
 plain_signs (const char *text)
 {
+  /* Most amounts are only figures. */
+  if (text[strspn (text, "0123456789,.-")] == '\0')
+    return g_strdup (text);
+
   GString *out = g_string_sized_new (strlen (text));
 
   for (const char *c = text; *c != '\0'; c = g_utf8_next_char (c))

@@ -37,6 +37,10 @@ def newest_first(text):
     return ''.join(text.splitlines(keepends=True)[::-1])
 
 
+def list_remarked_rows(answer):
+    return sorted(remark['row'] for remark in answer['remarks'] if remark['row'] is not None and remark['row'] > 1)
+
+
 class Case(unittest.TestCase):
     def check_certain(self, files, totals):
         answer = year(files)
@@ -69,13 +73,12 @@ class Totals(Case):
                 ('with a rounded penny', f'{PAY}{VENUE},,Cost centre total,26700.01\n', [5])):
             with self.subTest(name):
                 answer = self.check_certain({'expenditure.csv': SPENT + text}, (0, 0, 26700))
-                self.assertEqual([int(remark['place'].split()[-1]) for remark in answer['remarks']
-                                  if 'row' in (remark['place'] or '')], left_out)
+                self.assertEqual(list_remarked_rows(answer), left_out)
 
     def test_totals_of_both_sides(self):
         for total in (',Quarter 1 total,50000,3000', ',,50000,3000', '30/06/2026,Total,50000,3000',
                       ',Income total,50000,\n,Spending total,,3000', ',Net total,47000,',
-                      'Total,,50000,3000\nSurplus/(deficit),,47000,'):
+                      'Total,,50000,3000\nSurplus/(deficit),,47000,', ',Year to date,50000,3000'):
             with self.subTest(total):
                 self.check_certain({'fund.csv': HEAD + BOOK + total + '\n'}, (0, 50000, 3000))
 
@@ -88,6 +91,20 @@ class Totals(Case):
         self.check_certain({'expenditure.csv': first + 'Venue,15/06/2026,100\n'}, (0, 0, 1500))
         summary = 'Description,Amount\nStaffing total,38000\nTraining total,2000\nWebsite,700\n'
         self.check_certain({'expenditure.csv': summary}, (0, 0, 40700))
+
+    def test_a_row_with_income_and_spending(self):
+        for spent, total in ('1200', 4200), ('200.00 CR', 2800):
+            self.check_certain({'fund.csv': f'{HEAD}{BOOK}16/05/2026,Conference,500,{spent}\n'}, (0, 50500, total))
+        self.check_certain({'fund.csv': f'{HEAD}{BOOK}16/05/2026,Conference,500,1200\n,Total,50500,4200\n'},
+                           (0, 50500, 4200))
+
+    def test_the_totals_of_a_budget_are_listed(self):
+        income, lines = 'Council,60000,60000\nPolice,9000,9000\n', 'Staffing,50000,38000\nTraining,4000,2000\n'
+        for text, left_out in ((f'Income\n{income}Total income,69000,69000\nExpenditure\n{lines}'
+                                'Total expenditure,54000,40000\nSurplus,15000,29000\n', [5, 9, 10]),
+                               (f'Income,69000,69000\n{income}Expenditure,54000,40000\n{lines}', [2, 5])):
+            answer = self.check_certain({'budget.csv': 'Item,Budget,Actual\n' + text}, (0, 69000, 40000))
+            self.assertEqual(list_remarked_rows(answer), left_out)
 
     def test_a_total_in_doubt(self):
         counted, left_out = (0, 50000, 3700), (0, 50000, 3000)
@@ -137,6 +154,15 @@ class Balances(Case):
                 self.check_certain({'fund.csv': HEAD + first + BOOK}, (8000, 50000, 3000))
         self.check_certain({'fund.csv': HEAD + BOOK + '20/06/2026,Underspend b/f,8000,\n'}, (8000, 50000, 3000))
         self.check_certain({'bank.csv': HEAD + OPENING + BOOK, 'cash.csv': HEAD + OPENING + JULY}, (16000, 50000, 3500))
+
+    def test_a_first_balance_that_equals_one_receipt(self):
+        self.check_asked({'fund.csv': HEAD + '01/04/2026,Police contribution,8000,\n' + OPENING + JULY},
+                         (0, 8000, 500), (0, 16000, 500), (8000, 8000, 500))
+
+    def test_a_first_balance_under_spending(self):
+        self.check_asked({'fund.csv': HEAD + '01/04/2026,Deficit b/f,,8000\n' + BOOK},
+                         (0, 50000, 11000), (0, 50000, 3000), (-8000, 50000, 3000))
+        self.check_certain({'fund.csv': HEAD + '01/05/2026,Brought forward,,700\n' + JULY}, (0, 0, 1200))
 
     def test_a_balance_in_doubt(self):
         self.check_asked({'fund.csv': HEAD + BOOK + '20/05/2026,Carried forward,,7000\n'},
@@ -241,6 +267,20 @@ class AsShown(Case):
         for make in make_ledger, make_budget:
             for files in self.save(make(), code='[$€-2] #,##0.00', show=lambda n: f'€ {n:,.2f}'):
                 self.check_asked(files, (0, 0, 124000))
+
+    def test_a_format_that_only_names_a_unit(self):
+        for make in make_ledger, make_budget:
+            for suffix in 'km':
+                for files in self.save(make('', 1000), code=f'"£"0"{suffix}"', show=lambda n: f'£{n:.0f}{suffix}'):
+                    with self.subTest(list(files), make=make.__name__, suffix=suffix):
+                        self.check_asked(files, (0, 0, 124))
+        for files in self.save(make_budget(' (£000)', 1000), code='0"k"', show=lambda n: f'{n:.0f}k'):
+            self.check_certain(files, (0, 0, 124000))
+
+    def test_a_code_in_a_title_is_not_a_unit(self):
+        for make in make_ledger, make_budget:
+            for code in 'HC000', 'HC-000', '000-4100':
+                self.check_certain(next(self.save([[f'Cost centre {code}']] + make())), (0, 0, 124000))
 
     def test_agreed_contributions_in_thousands(self):
         answer = year({'agencies.csv': 'Agency,Statutory,Agreed contribution (£000)\nCouncil,Yes,90\nPolice,Yes,24\n'})

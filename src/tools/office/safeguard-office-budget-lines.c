@@ -303,6 +303,10 @@ read_row (Reader *self, guint r)
   else if (safeguard_office_find_section_side (label) != SAFEGUARD_SIDE_UNKNOWN
            && sums_rows_below (self->table, r))
     {
+      safeguard_office_remark (
+          self->office, SAFEGUARD_YEAR_REMARK_READ_AS,
+          safeguard_office_place (&(SafeguardOfficeLine){self->office, self->table, row}, NULL),
+          SAFEGUARD_LEFT_OUT_AS_TOTAL);
       start_section (self, label);
       return;
     }

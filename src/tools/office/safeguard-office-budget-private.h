@@ -27,6 +27,9 @@ typedef struct
   const char *name; /* for questions; NULL to use the name of the table */
 } SafeguardFundSource;
 
+#define SAFEGUARD_LEFT_OUT_AS_TOTAL "this row is read as a total, so it is not counted"
+#define SAFEGUARD_LEFT_OUT_AS_BALANCE "this row is read as a balance, so it is not counted"
+
 /* safeguard-office-budget-tables.c */
 /* As safeguard_office_read_pounds(), for an amount that is small enough for a budget. */
 gboolean safeguard_office_parse_amount (const char *text, double *pounds);

@@ -15,6 +15,7 @@ typedef struct
   GArray *rows; /* of SafeguardMoneyRow, one for each of the table's */
   SafeguardDayNumber first_day;
   gboolean is_newest_first;
+  gboolean has_income;
 } Ledger;
 
 static void
@@ -99,6 +100,7 @@ read_ledger (SafeguardOffice *office,
       SafeguardMoneyRow row
           = describe_row (&(SafeguardOfficeLine){office, table, from, days}, describe, data);
 
+      self.has_income |= row.in != 0;
       row.starts_group = self.rows->len > 0 && from[-1].section != from->section;
       /* A closing balance may be given above its rows. */
       if (row.day != 0 && (top != 0 || row.label != SAFEGUARD_LABEL_CLOSING))
@@ -112,6 +114,22 @@ read_ledger (SafeguardOffice *office,
   self.first_day = MIN (top, bottom);
 
   return self;
+}
+
+/* Whether any row has the words or the layout of a total. Most exports have none. */
+static gboolean
+may_have_totals (const SafeguardOfficeTable *table)
+{
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+    {
+      SafeguardMoneyLabel label;
+
+      if (row->looks_like_sum || *find_label (table, row, &label) == '\0'
+          || safeguard_money_label_is_total (label))
+        return TRUE;
+    }
+
+  return FALSE;
 }
 
 /* --- what becomes of a row */
@@ -172,23 +190,30 @@ static void
 apply_roles (SafeguardOffice *office, const Ledger *self)
 {
   static const char *const remarks[] = {
-      [SAFEGUARD_ROW_TOTAL] = "this row is read as a total, so it is not counted",
-      [SAFEGUARD_ROW_CLOSING] = "this row is read as a balance, so it is not counted",
+      [SAFEGUARD_ROW_TOTAL] = SAFEGUARD_LEFT_OUT_AS_TOTAL,
+      [SAFEGUARD_ROW_CLOSING] = SAFEGUARD_LEFT_OUT_AS_BALANCE,
       [SAFEGUARD_ROW_REPEATED]
-      = "this opening balance is money from earlier rows, so it is not counted again",
+      = "this row is read as a repeat of an earlier balance, so it is not counted again",
   };
   GArray *rows = self->table->rows;
   guint n_kept = 0;
 
   for (guint i = 0; i < self->rows->len; i++)
     {
-      const SafeguardMoneyRow *row = &g_array_index (self->rows, SafeguardMoneyRow, i);
+      SafeguardMoneyRow *row = &g_array_index (self->rows, SafeguardMoneyRow, i);
       SafeguardOfficeRow *from = &g_array_index (rows, SafeguardOfficeRow, i);
       SafeguardOfficeLine line = {office, self->table, from};
+
+      /* Under spending, it may be the year's spending so far. A cash book may start overdrawn. */
+      if (row->role == SAFEGUARD_ROW_OPENING && row->in == 0)
+        {
+          row->role = SAFEGUARD_ROW_PAYMENT;
+          row->is_in_doubt = self->has_income;
+        }
+
       SafeguardMoneyRole role = row->is_in_doubt ? settle_doubt (&line, row) : row->role;
 
-      /* Among payments, it may be the year's spending so far, and so stays spending. */
-      if (role == SAFEGUARD_ROW_OPENING && (row->in != 0 || row->is_in_doubt))
+      if (role == SAFEGUARD_ROW_OPENING)
         from->opens_on = row->day == 0    ? SAFEGUARD_SOME_DAY
                          : row->lacks_day ? safeguard_financial_year_begin (
                                safeguard_day_number_get_financial_year (row->day))
@@ -208,6 +233,9 @@ safeguard_office_remove_totals (SafeguardOffice *self,
                                 SafeguardLedgerDescribe describe,
                                 gpointer data)
 {
+  if (!may_have_totals (table))
+    return;
+
   g_auto (Ledger) ledger = read_ledger (self, table, describe, data);
 
   safeguard_money_rows_find_totals (&g_array_index (ledger.rows, SafeguardMoneyRow, 0),

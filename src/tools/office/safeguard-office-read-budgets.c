@@ -757,6 +757,19 @@ read_spending_budgets (Reader *self, const Amounts *amounts)
 
 /* --- tables */
 
+/* Why the amounts of @line are not counted, or NULL if they are. */
+static const char *
+explain_omission (const SafeguardBudgetLine *line)
+{
+  if (!is_payment (line))
+    return line->is_total ? SAFEGUARD_LEFT_OUT_AS_TOTAL : SAFEGUARD_LEFT_OUT_AS_BALANCE;
+  if (line->side != SAFEGUARD_SIDE_MEMO || line->is_brought_forward)
+    return NULL;
+
+  return line->is_in_kind ? "this contribution is in kind, so it is not counted as money"
+                          : "this row is not counted as income or spending";
+}
+
 static void
 describe_assumptions (const Reader *self)
 {
@@ -771,14 +784,13 @@ describe_assumptions (const Reader *self)
                              "these actual amounts have no dates, so they count from the first day "
                              "of their column's month or quarter, or otherwise from 1 April");
   SAFEGUARD_OFFICE_FOREACH (SafeguardBudgetLine, line, self->lines)
-    if (is_payment (line) && line->side == SAFEGUARD_SIDE_MEMO && !line->is_brought_forward)
-      {
-        at.row = line->row->number;
-        safeguard_office_remark (self->office, SAFEGUARD_YEAR_REMARK_READ_AS, at, "%s",
-                                 line->is_in_kind
-                                     ? "this contribution is in kind, so it is not counted as money"
-                                     : "this row is not counted as income or spending");
-      }
+    {
+      const char *reason = explain_omission (line);
+
+      at.row = line->row->number;
+      if (reason != NULL)
+        safeguard_office_remark (self->office, SAFEGUARD_YEAR_REMARK_READ_AS, at, "%s", reason);
+    }
 }
 
 static void

@@ -4,12 +4,66 @@
 
 #include <string.h>
 
-static gboolean
-mentions (const SafeguardOfficeLine *line, const char *list)
+typedef struct
 {
-  return safeguard_office_mentions (list, safeguard_office_get (line, "kind"))
-         || safeguard_office_mentions (list, safeguard_office_get (line, "party"))
-         || safeguard_office_mentions (list, safeguard_office_get (line, "purpose"));
+  GHashTable *signs;    /* from a table to its Signs */
+  GHashTable *spent_on; /* purposes for which money went out */
+  /* Each row is read several times, so these keep what its words mean. */
+  GHashTable *topics; /* from a table, and then a row's cells, to its Topics */
+  GHashTable *sides;  /* from the address of a heading or title to its SafeguardBudgetSide */
+} Reading;
+
+typedef enum
+{
+  CONTRIBUTION = 1 << 0,
+  BROUGHT_FORWARD = 1 << 1,
+  REFUND = 1 << 2,
+  /* Only the column for the kind of row can give these. */
+  INCOME = 1 << 3,
+  SPENDING = 1 << 4,
+
+  ANY_INCOME = CONTRIBUTION | BROUGHT_FORWARD | INCOME,
+} Topics;
+
+static guint
+find_topics (const char *text, gboolean is_kind)
+{
+  /* In the order of Topics. */
+  static const char *const lists[]
+      = {"contribution", "brought-forward", "refund", "income", "spending"};
+  guint found = 0;
+  g_auto (SafeguardTokens) tokens;
+
+  safeguard_office_split_into (text, &tokens);
+  for (guint i = 0; i < G_N_ELEMENTS (lists) && (is_kind || (1u << i) < INCOME); i++)
+    for (guint k = 0; k < tokens.len; k++)
+      found |= safeguard_office_match (lists[i], tokens.data + k) > 0 ? 1u << i : 0;
+
+  return found;
+}
+
+/* Whether the row mentions any of @topics. */
+static gboolean
+mentions (const SafeguardOfficeLine *line, const Reading *reading, Topics topics)
+{
+  /* Tables that are side by side share their rows. */
+  GHashTable *rows = g_hash_table_lookup (reading->topics, line->table);
+  gpointer found;
+
+  if (rows == NULL)
+    {
+      rows = g_hash_table_new (NULL, NULL);
+      g_hash_table_insert (reading->topics, line->table, rows);
+    }
+  if (!g_hash_table_lookup_extended (rows, line->row->cells, NULL, &found))
+    {
+      found = GUINT_TO_POINTER (find_topics (safeguard_office_get (line, "kind"), TRUE)
+                                | find_topics (safeguard_office_get (line, "party"), FALSE)
+                                | find_topics (safeguard_office_get (line, "purpose"), FALSE));
+      g_hash_table_insert (rows, line->row->cells, found);
+    }
+
+  return (GPOINTER_TO_UINT (found) & topics) != 0;
 }
 
 /* check_unreadable() reports the amounts that cannot be read. */
@@ -27,25 +81,26 @@ typedef struct
 } Signs;
 
 static gboolean
-weigh_sign (SafeguardOfficeLine *line, gpointer tables)
+weigh_sign (SafeguardOfficeLine *line, gpointer data)
 {
-  Signs *signs = g_hash_table_lookup (tables, line->table);
+  const Reading *reading = data;
+  Signs *signs = g_hash_table_lookup (reading->signs, line->table);
   gint64 pence;
 
   if (signs == NULL)
     {
       signs = g_new0 (Signs, 1);
-      g_hash_table_insert (tables, line->table, signs);
+      g_hash_table_insert (reading->signs, line->table, signs);
     }
   if (line->row->looks_like_sum || !get_pence (line, "amount", &pence))
     return FALSE;
   signs->has_positive |= pence > 0;
   signs->has_negative |= pence < 0;
-  if (mentions (line, "brought-forward"))
+  if (mentions (line, reading, BROUGHT_FORWARD))
     signs->brought_forward += (double)pence;
-  else if (mentions (line, "contribution"))
+  else if (mentions (line, reading, CONTRIBUTION))
     signs->contributions += (double)pence;
-  else if (safeguard_office_mentions ("income", safeguard_office_get (line, "kind")))
+  else if (mentions (line, reading, INCOME))
     signs->other_income += (double)pence;
 
   return FALSE;
@@ -80,24 +135,32 @@ safeguard_office_find_contributor (SafeguardOffice *self, const char *text)
   return agency != NULL ? agency : safeguard_office_keep (self, text);
 }
 
-typedef struct
+static SafeguardBudgetSide
+find_side_of (const Reading *reading, const char *heading)
 {
-  GHashTable *signs;
-  GHashTable *spent_on; /* purposes for which money went out */
-} Reading;
+  gpointer side;
+
+  if (!g_hash_table_lookup_extended (reading->sides, heading, NULL, &side))
+    {
+      side = GUINT_TO_POINTER (safeguard_office_find_section_side (heading));
+      g_hash_table_insert (reading->sides, (gpointer)heading, side);
+    }
+
+  return GPOINTER_TO_UINT (side);
+}
 
 /* The side that the row's section, its table's title or its sheet's name gives. */
 static SafeguardBudgetSide
-find_side_above (const SafeguardOfficeLine *line)
+find_side_above (const SafeguardOfficeLine *line, const Reading *reading)
 {
-  SafeguardBudgetSide side = safeguard_office_find_section_side (line->row->section);
+  SafeguardBudgetSide side = find_side_of (reading, line->row->section);
   const char *name;
 
   for (guint i = 0; side == SAFEGUARD_SIDE_UNKNOWN
                     && (name = safeguard_office_table_name (line->table, i)) != NULL;
        i++)
     if (i <= line->table->titles->len || line->table->sheet->is_alone)
-      side = safeguard_office_find_section_side (name);
+      side = find_side_of (reading, name);
 
   return side;
 }
@@ -105,8 +168,9 @@ find_side_above (const SafeguardOfficeLine *line)
 /* If no column or heading says which rows are spending, only their signs can. One negative number
  * may be a refund, so most of those rows must have the sign of spending. */
 static void
-check_direction (SafeguardOffice *self, SafeguardOfficeTable *table, const Signs *signs)
+check_direction (SafeguardOffice *self, SafeguardOfficeTable *table, const Reading *reading)
 {
+  const Signs *signs = g_hash_table_lookup (reading->signs, table);
   SafeguardOfficeColumn *amount = safeguard_office_find_column (table, "amount");
   guint n_named = 0, n_as_spending = 0, n_others = 0;
 
@@ -117,17 +181,15 @@ check_direction (SafeguardOffice *self, SafeguardOfficeTable *table, const Signs
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
     {
       SafeguardOfficeLine line = {self, table, row};
-      const char *kind = safeguard_office_get (&line, "kind");
       double pounds;
 
       if (!safeguard_office_parse_amount (safeguard_office_cell (row, amount->index), &pounds)
-          || safeguard_office_mentions ("spending", kind)
-          || find_side_above (&line) != SAFEGUARD_SIDE_UNKNOWN)
+          || mentions (&line, reading, SPENDING)
+          || find_side_above (&line, reading) != SAFEGUARD_SIDE_UNKNOWN)
         continue;
-      if (mentions (&line, "contribution") || mentions (&line, "brought-forward")
-          || safeguard_office_mentions ("income", kind))
+      if (mentions (&line, reading, ANY_INCOME))
         n_named++;
-      else if ((pounds < 0) != has_negative_income (signs) && !mentions (&line, "refund"))
+      else if ((pounds < 0) != has_negative_income (signs) && !mentions (&line, reading, REFUND))
         n_as_spending++;
       else
         n_others++;
@@ -141,20 +203,17 @@ check_direction (SafeguardOffice *self, SafeguardOfficeTable *table, const Signs
 static gboolean
 read_direction (const SafeguardOfficeLine *line, const Reading *reading, gint64 *pence)
 {
-  const char *kind = safeguard_office_get (line, "kind");
   gboolean is_ledger = has_negative_income (g_hash_table_lookup (reading->signs, line->table));
-  gboolean is_named = mentions (line, "contribution") || mentions (line, "brought-forward")
-                      || safeguard_office_mentions ("income", kind);
 
-  if (is_named && !safeguard_office_mentions ("spending", kind))
+  if (mentions (line, reading, SPENDING))
+    return FALSE;
+  if (mentions (line, reading, ANY_INCOME))
     {
       *pence = is_ledger ? -*pence : *pence;
       return TRUE;
     }
-  if (safeguard_office_mentions ("spending", kind))
-    return FALSE;
 
-  SafeguardBudgetSide side = find_side_above (line);
+  SafeguardBudgetSide side = find_side_above (line, reading);
 
   if (side != SAFEGUARD_SIDE_UNKNOWN)
     {
@@ -169,7 +228,7 @@ read_direction (const SafeguardOfficeLine *line, const Reading *reading, gint64 
                      : -*pence;
   /* Money received under a heading of spending is a credit note. */
   gboolean is_income
-      = spent < 0 && !mentions (line, "refund")
+      = spent < 0 && !mentions (line, reading, REFUND)
         && !g_hash_table_contains (
             reading->spent_on,
             safeguard_office_key (line->office, safeguard_office_get (line, "purpose")));
@@ -227,6 +286,19 @@ read_amount (const SafeguardOfficeLine *line,
   return field;
 }
 
+/* The spending in a row that also has income, as a total or an event with ticket sales can. */
+static gboolean
+get_spending_beside (const SafeguardOfficeLine *line, gint64 *pence)
+{
+  if (!get_pence (line, "out", pence) || *pence == 0)
+    return FALSE;
+  if (safeguard_office_find_marked_side (safeguard_office_get (line, "out"))
+      == SAFEGUARD_SIDE_INCOME)
+    *pence = -ABS (*pence);
+
+  return TRUE;
+}
+
 static void
 describe_row (const SafeguardOfficeLine *line, SafeguardMoneyRow *row, gpointer data)
 {
@@ -239,15 +311,13 @@ describe_row (const SafeguardOfficeLine *line, SafeguardMoneyRow *row, gpointer 
   if (field == NULL)
     return;
   *(is_income ? &row->in : &row->out) = pence;
-  /* A total can have both. */
-  if (g_str_equal (field, "in") && row->label != SAFEGUARD_LABEL_ORDINARY
-      && get_pence (line, "out", &pence))
+  if (g_str_equal (field, "in") && get_spending_beside (line, &pence))
     row->out = pence;
   row->has_side
       = !g_str_equal (field, "amount")
         || (signs->has_positive && signs->has_negative && !safeguard_office_has (line, "kind"));
   if (is_income && !row->is_presumed && !safeguard_money_label_is_total (row->label)
-      && row->label != SAFEGUARD_LABEL_CLOSING && mentions (line, "brought-forward"))
+      && row->label != SAFEGUARD_LABEL_CLOSING && mentions (line, reading, BROUGHT_FORWARD))
     row->label = SAFEGUARD_LABEL_OPENING;
 }
 
@@ -259,19 +329,23 @@ read_entry (SafeguardOfficeLine *line, gpointer reading)
          safeguard_office_get_text (line, "party"), safeguard_office_get_text (line, "purpose"),
          line->row->opens_on > SAFEGUARD_SOME_DAY ? line->row->opens_on
                                                   : safeguard_office_get_day (line, "day", NULL)};
+  SafeguardYearEntry spent = entry;
   gboolean is_income = FALSE;
+  const char *field = read_amount (line, reading, &entry.pence, &is_income);
 
-  if (read_amount (line, reading, &entry.pence, &is_income) == NULL)
+  if (field == NULL)
     return safeguard_office_lacks (line, "amount", "amount");
+  if (g_str_equal (field, "in") && get_spending_beside (line, &spent.pence))
+    g_array_append_val (line->office->records->entries, spent);
   if (line->row->opens_on != 0
-      || (entry.pence == 0 && is_income && mentions (line, "brought-forward")))
+      || (entry.pence == 0 && is_income && mentions (line, reading, BROUGHT_FORWARD)))
     {
       entry.kind = SAFEGUARD_ENTRY_BROUGHT_FORWARD;
       entry.pence = is_income ? entry.pence : -entry.pence;
     }
   else if (is_income)
-    entry.kind = mentions (line, "contribution") ? SAFEGUARD_ENTRY_CONTRIBUTION
-                                                 : SAFEGUARD_ENTRY_OTHER_INCOME;
+    entry.kind = mentions (line, reading, CONTRIBUTION) ? SAFEGUARD_ENTRY_CONTRIBUTION
+                                                        : SAFEGUARD_ENTRY_OTHER_INCOME;
   if (entry.kind == SAFEGUARD_ENTRY_CONTRIBUTION && entry.party == NULL)
     entry.party = find_payer (line);
   if (entry.kind == SAFEGUARD_ENTRY_CONTRIBUTION && entry.party != NULL)
@@ -308,7 +382,7 @@ check_unreadable (SafeguardOffice *self, SafeguardOfficeTable *table)
 
 /* A list with no dates can have a line and its breakdown, as a budget can. */
 static void
-remove_breakdowns (SafeguardOffice *self, SafeguardOfficeTable *table)
+remove_breakdowns (SafeguardOffice *self, SafeguardOfficeTable *table, const Reading *reading)
 {
   g_autoptr (GArray) lines = g_array_new (FALSE, FALSE, sizeof (SafeguardBudgetLine));
   guint n_kept = 0;
@@ -326,7 +400,7 @@ remove_breakdowns (SafeguardOffice *self, SafeguardOfficeTable *table)
       if (get_pence (&cells, "in", &pence) && pence != 0)
         line.side = SAFEGUARD_SIDE_INCOME;
       else if (line.side == SAFEGUARD_SIDE_UNKNOWN)
-        line.side = find_side_above (&cells);
+        line.side = find_side_above (&cells, reading);
       g_array_append_val (lines, line);
     }
   safeguard_office_check_breakdowns (self, table, lines);
@@ -338,29 +412,28 @@ remove_breakdowns (SafeguardOffice *self, SafeguardOfficeTable *table)
 
 /* Leaves only the rows that are payments, receipts or the balance brought forward. */
 static void
-select_rows (SafeguardOffice *self)
+select_rows (SafeguardOffice *self, Reading *reading)
 {
-  g_autoptr (GHashTable) signs = g_hash_table_new_full (NULL, NULL, NULL, g_free);
-  g_autoptr (GHashTable) spent_on = g_hash_table_new (NULL, NULL);
-  Reading reading = {signs, spent_on};
-
-  safeguard_office_each (self, "fund", weigh_sign, signs);
+  safeguard_office_each (self, "fund", weigh_sign, reading);
   for (guint i = 0; i < self->tables->len; i++)
     if (safeguard_office_table_is (self->tables->pdata[i], "fund"))
       {
-        safeguard_office_remove_totals (self, self->tables->pdata[i], describe_row, &reading);
+        safeguard_office_remove_totals (self, self->tables->pdata[i], describe_row, reading);
         safeguard_office_check_hidden_rows (self, self->tables->pdata[i]);
         safeguard_office_check_fund_years (self, self->tables->pdata[i]);
       }
-  g_hash_table_remove_all (spent_on);
-  safeguard_office_remove_balances (self, describe_row, &reading);
+  g_hash_table_remove_all (reading->spent_on);
+  safeguard_office_remove_balances (self, describe_row, reading);
+  /* The rows that were taken out must not affect the others. */
+  g_hash_table_remove_all (reading->spent_on);
+  g_hash_table_remove_all (reading->signs);
 }
 
 static void
-check_ledger (SafeguardOffice *self, SafeguardOfficeTable *table)
+check_ledger (SafeguardOffice *self, SafeguardOfficeTable *table, const Reading *reading)
 {
   if (safeguard_office_find_column (table, "day") == NULL)
-    remove_breakdowns (self, table);
+    remove_breakdowns (self, table, reading);
   check_unreadable (self, table);
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
     if (safeguard_office_has_actuals (column))
@@ -373,16 +446,19 @@ safeguard_office_read_fund (SafeguardOffice *self)
   g_autoptr (GHashTable) signs = g_hash_table_new_full (NULL, NULL, NULL, g_free);
   g_autoptr (GHashTable) spent_on = g_hash_table_new (NULL, NULL);
   g_autoptr (GArray) sources = g_array_new (FALSE, FALSE, sizeof (SafeguardFundSource));
+  g_autoptr (GHashTable) topics
+      = g_hash_table_new_full (NULL, NULL, NULL, (GDestroyNotify)g_hash_table_unref);
+  g_autoptr (GHashTable) sides = g_hash_table_new (NULL, NULL);
+  Reading reading = {signs, spent_on, topics, sides};
 
-  select_rows (self);
+  select_rows (self, &reading);
   for (guint i = 0; i < self->tables->len; i++)
     if (safeguard_office_table_is (self->tables->pdata[i], "fund"))
-      check_ledger (self, self->tables->pdata[i]);
-  safeguard_office_each (self, "fund", weigh_sign, signs);
+      check_ledger (self, self->tables->pdata[i], &reading);
+  safeguard_office_each (self, "fund", weigh_sign, &reading);
   for (guint i = 0; i < self->tables->len; i++)
-    check_direction (self, self->tables->pdata[i],
-                     g_hash_table_lookup (signs, self->tables->pdata[i]));
-  safeguard_office_each (self, "fund", read_entry, &(Reading){signs, spent_on});
+    check_direction (self, self->tables->pdata[i], &reading);
+  safeguard_office_each (self, "fund", read_entry, &reading);
   g_array_append_vals (sources, &(SafeguardFundSource){NULL, 0, self->records->entries->len}, 1);
   safeguard_office_read_budgets (self, sources);
   safeguard_office_remove_overlaps (self, sources);
