@@ -1,4 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
+# Needs: xlsxwriter
 """Fields and documents that a pack declares, plain notes, and priorities."""
 import json
 import pathlib
