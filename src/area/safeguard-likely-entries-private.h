@@ -31,5 +31,10 @@ GPtrArray *safeguard_likely_fields (const SafeguardFields *fields, const Safegua
 GPtrArray *
 safeguard_likely_choices (const SafeguardField *field, const char *typed, const char *first);
 
+/* The SafeguardFields in @events that has @type, or NULL. @type may be NULL. */
+SafeguardFields *safeguard_likely_find_event (const GPtrArray *events, const char *type);
+/* Whether @type records an accepted referral, but @entry has words of refusal. */
+gboolean safeguard_likely_is_refused (const SafeguardTypedEntry *entry, const char *type);
+
 /* How many fields a form for the event has. */
 guint safeguard_fields_count_shown (const SafeguardFields *fields);

@@ -5,6 +5,7 @@
 #include "safeguard-event-fields-private.h"
 #include "safeguard-fields-schema-private.h"
 #include "safeguard-kind-private.h"
+#include "safeguard-refusal-words-private.h"
 #include "safeguard-typed-names-private.h"
 
 /* The rest of the list is for the usual events, in case every match is wrong. */
@@ -330,6 +331,37 @@ is_unasked_all_clear (const SafeguardTypedEntry *entry, const SafeguardFields *e
   return FALSE;
 }
 
+SafeguardFields *
+safeguard_likely_find_event (const GPtrArray *events, const char *type)
+{
+  for (guint i = 0; i < events->len; i++)
+    if (g_strcmp0 (((const SafeguardFields *)events->pdata[i])->type, type) == 0)
+      return events->pdata[i];
+
+  return NULL;
+}
+
+gboolean
+safeguard_likely_is_refused (const SafeguardTypedEntry *entry, const char *type)
+{
+  return g_strcmp0 (type, safeguard_refusal_get_event (TRUE)) == 0
+         && safeguard_refusal_read (entry->type) != SAFEGUARD_REFUSAL_NONE;
+}
+
+/* The name of the event for an accepted referral does not say so, so it is never offered alone. */
+static void
+offer_both_outcomes (GPtrArray *likely, const GPtrArray *all)
+{
+  gpointer accepted = safeguard_likely_find_event (all, safeguard_refusal_get_event (TRUE));
+  gpointer refused = safeguard_likely_find_event (all, safeguard_refusal_get_event (FALSE));
+  guint place;
+
+  if (refused == NULL || !g_ptr_array_find (likely, accepted, &place)
+      || g_ptr_array_find (likely, refused, NULL))
+    return;
+  g_ptr_array_insert (likely, (int)place + 1, refused);
+}
+
 GPtrArray *
 safeguard_likely_events (const SafeguardTypedEntry *entry,
                          const GPtrArray *all,
@@ -339,7 +371,12 @@ safeguard_likely_events (const SafeguardTypedEntry *entry,
   g_autoptr (GPtrArray) events = g_ptr_array_new ();
   GPtrArray *likely = g_ptr_array_new ();
   SafeguardFields *note = NULL;
+  gboolean is_refused_referral
+      = safeguard_refusal_read (entry->type) == SAFEGUARD_REFUSAL_OF_REFERRAL
+        && safeguard_likely_find_event (all, safeguard_refusal_get_event (FALSE)) != NULL;
 
+  if (is_refused_referral)
+    first = safeguard_refusal_get_event (FALSE);
   for (guint i = 0; i < all->len; i++)
     {
       SafeguardFields *event = all->pdata[i];
@@ -349,13 +386,15 @@ safeguard_likely_events (const SafeguardTypedEntry *entry,
       else if (g_str_equal (event->type, SAFEGUARD_EVENT_NOTE))
         note = event;
       else if (!safeguard_name_is_opposite (entry->type, event->type, event->title)
-               && !is_unasked_all_clear (entry, event))
+               && !is_unasked_all_clear (entry, event)
+               && !safeguard_likely_is_refused (entry, event->type))
         g_ptr_array_add (events, event);
     }
 
   g_autofree double *scores = score_matches (entry, events, guess);
 
   take_best (likely, events, scores, MAX_MATCHES);
+  offer_both_outcomes (likely, all);
   for (guint i = 0; i < events->len; i++)
     scores[i] = score_unmatched (entry, events->pdata[i]);
   take_best (likely, events, scores, SAFEGUARD_MAX_SUGGESTIONS - (note != NULL));

@@ -6,6 +6,7 @@
 
 #include "safeguard-event-private.h"
 #include "safeguard-finding-private.h"
+#include "safeguard-refusal-words-private.h"
 
 /**
  * SafeguardJourney:
@@ -76,6 +77,24 @@ safeguard_journey_check_size (SafeguardJourney *self, GError **error)
   return FALSE;
 }
 
+/* The closest match to "referral-declined" is the event for an accepted referral. */
+static void
+reject_type (const char *type, GError **error)
+{
+  static const char subject[] = "a child's record cannot have the event";
+  SafeguardRefusal refusal = safeguard_refusal_read (type);
+  const char *refused = safeguard_refusal_get_event (FALSE);
+
+  if (refusal == SAFEGUARD_REFUSAL_OF_REFERRAL || refusal == SAFEGUARD_REFUSAL_OF_OTHER_REFERRAL)
+    safeguard_error_set (error, SAFEGUARD_ERROR_UNKNOWN_EVENT, NULL,
+                         refusal == SAFEGUARD_REFUSAL_OF_REFERRAL ? refused : NULL,
+                         "%s '%.80s'; if children's social care refused a referral, use %s",
+                         subject, type, refused);
+  else
+    safeguard_names_refuse (safeguard_step_peek_names (), type, SAFEGUARD_ERROR_UNKNOWN_EVENT,
+                            subject, error);
+}
+
 static gboolean
 safeguard_journey_accepts_event (SafeguardRecord *record, SafeguardEvent *event, GError **error)
 {
@@ -90,8 +109,7 @@ safeguard_journey_accepts_event (SafeguardRecord *record, SafeguardEvent *event,
   if (safeguard_step_find (type) != NULL
       || safeguard_timescales_check_event (self->journeys->timescales, type, NULL, NULL))
     return TRUE;
-  safeguard_names_refuse (safeguard_step_peek_names (), type, SAFEGUARD_ERROR_UNKNOWN_EVENT,
-                          "a child's record cannot have the event", error);
+  reject_type (type, error);
 
   return FALSE;
 }

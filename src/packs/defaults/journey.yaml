@@ -100,8 +100,8 @@ events:
   referral-decided:
     is: decision
     name: Decision on the referral
-    also: [decision, referral-accepted, referral-not-accepted, threshold-decision]
-  no-further-action: {is: no-further-action, name: No further action, also: [nfa]}
+    also: [decision, referral-accepted, threshold-decision]
+  no-further-action: {is: no-further-action, name: No further action, also: [nfa, referral-not-accepted]}
   assessment-started: {is: assessment-started, name: The assessment began, also: [assessment-began, reassessment]}
   assessment-completed:
     is: assessment-completed
@@ -196,6 +196,22 @@ events:
     name: "The other area has taken over, in writing"
     also: [taken-over-in-writing, taken-over]
   case-closed: {is: closed, name: Closed, also: [closure, closed, case-closure]}
+
+# Words that show that a rejected name means a refusal. They only choose what an error suggests.
+refusals:
+  if-accepted: referral-decided
+  if-refused: no-further-action
+  refused: [decline, declined, declines, refuse, refused, refuses, refusal, reject, rejected, rejects, rejection, denied, dismissed,
+            turned, knocked, bounced, returned, screened, below, unaccepted, unsuccessful, unmet, ineligible, inappropriate, failed, nfa]
+  # One of these means a refusal before a word in `accepted`, or at the end of the name.
+  negatives: ["no", not, never, non, didnt, doesnt, wont, "didn't", "doesn't", "won't"]
+  accepted: [accept, accepted, acceptance, agreed, approved, met, meet, reached, take, taken, progressed, progressing, proceeding,
+             opened, allocated, eligible, successful, further, action, assessment]
+  referral: [referral, referrals, refferal, referal, refer, referred, marf, mash, threshold, thresholds, social, csc, door, nfa]
+  # Someone other than children's social care refused.
+  others: [onward, camhs, mental, health, housing, early, marac, prevent, channel, adult, parent, parents, mother, father, family,
+           consent, chase, challenge]
+  ignored: [a, an, the, was, is, by, case, down, back, out, up, "on"]
 
 # `needs` is the kind of data without which nobody can tell whether the timescale was met.
 timescales:
