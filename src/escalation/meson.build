@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
+  'safeguard-dispute-lead-partners.c',
   'safeguard-dispute-note.c',
   'safeguard-dispute-position.c',
   'safeguard-dispute-restart.c',

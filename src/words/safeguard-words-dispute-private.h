@@ -54,6 +54,8 @@ typedef struct
 /* The stage that @text refers to. If @text describes an escalation, its destination counts before
  * any stage that has failed, and other people and numbers are ignored. */
 SafeguardStageWords safeguard_words_read_stage (const char *text);
+/* Whether the people that @stage names are the lead safeguarding partners or chief officers. */
+gboolean safeguard_stage_words_name_lead_partners (const SafeguardStageWords *stage);
 
 gboolean safeguard_words_name_all_partners (const char *text);
 /* Whether @text says that more than two agencies disagree, with or without their names. */

@@ -198,6 +198,12 @@ safeguard_words_read_stage (const char *text)
   return stage;
 }
 
+gboolean
+safeguard_stage_words_name_lead_partners (const SafeguardStageWords *stage)
+{
+  return stage->ids == ranks[0].stages;
+}
+
 /* Those who received an escalation are neither its subject nor its parties. */
 static char *
 normalise_without_recipients (const char *text)
