@@ -12,6 +12,7 @@ typedef struct
   char *contact; /* who to contact there; set with @nation */
   char *former;  /* the abolished council that was responsible on the date asked, or NULL */
   gboolean is_outside_uk; /* 101 and the NSPCC helpline may not work there */
+  gboolean has_namesake;  /* @says includes the council's `namesake` */
 } SafeguardPlaceNote;
 
 /* Returns the same layers with a copy of @note. Their notice begins with what the note says. If the

@@ -135,7 +135,8 @@ safeguard_place_note_copy (const SafeguardPlaceNote *self)
 {
   SafeguardPlaceNote copy
       = {g_strdup (self->says),    g_strdup (self->council), g_strdup (self->nation),
-         g_strdup (self->contact), g_strdup (self->former),  self->is_outside_uk};
+         g_strdup (self->contact), g_strdup (self->former),  self->is_outside_uk,
+         self->has_namesake};
 
   return g_memdup2 (&copy, sizeof copy);
 }

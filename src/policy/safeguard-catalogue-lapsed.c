@@ -399,7 +399,7 @@ safeguard_catalogue_get_best (SafeguardCatalogue *self,
                               GError **error)
 {
   const char *area = safeguard_catalogue_find_area (self, name);
-  g_autoptr (SafeguardPlaceNote) place = safeguard_catalogue_find_place (self, name, day);
+  g_autoptr (SafeguardPlaceNote) place = safeguard_catalogue_find_place_on (self, name, day);
 
   with_model = with_model && has_model (self);
   if (area != NULL)

@@ -78,6 +78,7 @@ describe_assumed (const char *name, const char *council)
   SafeguardPlaceNote *note = g_new0 (SafeguardPlaceNote, 1);
 
   note->council = g_strdup (council);
+  note->has_namesake = TRUE;
   note->says = safeguard_phrase_fill ("place-assumed", "council", authority->name, "namesake",
                                       authority->namesake, (char *)NULL);
 
@@ -90,6 +91,32 @@ safeguard_catalogue_find_place (SafeguardCatalogue *self, const char *name, Safe
   const char *council = safeguard_catalogue_find_council (self, name);
 
   return council == NULL ? safeguard_places_describe (name, day) : describe_assumed (name, council);
+}
+
+SafeguardPlaceNote *
+safeguard_catalogue_find_place_on (SafeguardCatalogue *self,
+                                   const char *name,
+                                   SafeguardDayNumber day)
+{
+  SafeguardPlaceNote *note = safeguard_catalogue_find_place (self, name, day);
+  const char *council
+      = note != NULL ? note->council : safeguard_catalogue_find_council (self, name);
+  const char *warning = safeguard_authorities_say_replaced (council, day);
+
+  if (warning == NULL || (note != NULL && note->has_namesake))
+    return note;
+  if (note == NULL)
+    {
+      note = g_new0 (SafeguardPlaceNote, 1);
+      note->council = g_strdup (council);
+    }
+
+  g_autofree char *before = note->says;
+
+  note->says = before != NULL ? g_strjoin (" ", before, warning, NULL) : g_strdup (warning);
+  note->has_namesake = TRUE;
+
+  return note;
 }
 
 char *

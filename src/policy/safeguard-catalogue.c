@@ -832,7 +832,7 @@ safeguard_catalogue_get_policy_on (SafeguardCatalogue *self,
                                    SafeguardDayNumber day,
                                    GError **error)
 {
-  g_autoptr (SafeguardPlaceNote) place = safeguard_catalogue_find_place (self, area, day);
+  g_autoptr (SafeguardPlaceNote) place = safeguard_catalogue_find_place_on (self, area, day);
   const char *council = place != NULL ? safeguard_catalogue_find_area (self, area) : NULL;
 
   if (council == NULL

@@ -31,6 +31,10 @@ const char *safeguard_catalogue_find_council (SafeguardCatalogue *self, const ch
  * it. (transfer full) */
 SafeguardPlaceNote *
 safeguard_catalogue_find_place (SafeguardCatalogue *self, const char *name, SafeguardDayNumber day);
+/* The same for a policy's notice, which also warns if the council has been replaced by @day. */
+SafeguardPlaceNote *safeguard_catalogue_find_place_on (SafeguardCatalogue *self,
+                                                       const char *name,
+                                                       SafeguardDayNumber day);
 /* What @note says, and who to contact if the place is outside England. (transfer full) */
 char *safeguard_place_note_explain (const SafeguardPlaceNote *note);
 /* Sets the error for a place that no single council in England covers. */

@@ -83,6 +83,7 @@ read_authorities (void)
              .levels_from = safeguard_node_say (entry, "levels-from"),
              .procedures_from = safeguard_node_say (entry, "procedures-from")};
 
+      safeguard_node_as_day (safeguard_node_get (entry, "replaced"), NULL, &authority.replaced);
       g_array_append_val (self->all, authority);
       add_name (self, authority.id);
       for (guint i = 0; authority.also[i] != NULL; i++)
@@ -111,6 +112,16 @@ safeguard_authorities_find (const char *id)
   guint found = GPOINTER_TO_UINT (g_hash_table_lookup (self->by_name, id));
 
   return found != 0 ? &g_array_index (self->all, SafeguardAuthority, found - 1) : NULL;
+}
+
+const char *
+safeguard_authorities_say_replaced (const char *id, SafeguardDayNumber day)
+{
+  const SafeguardAuthority *authority = id != NULL ? safeguard_authorities_find (id) : NULL;
+
+  return authority != NULL && authority->replaced != 0 && day >= authority->replaced
+             ? authority->namesake
+             : NULL;
 }
 
 gboolean

@@ -4,7 +4,8 @@
 # area. `also` has what people call it beside its name; "Council", "Borough of" and the like are left
 # out of what they write, and need no entry. `shares-names` means that one of those other
 # names is also in places.yaml, which is then checked first. `namesake` is shown when one of them is used
-# and another place has the same name. `levels-from` is the area whose levels of need replace the model's
+# and another place has the same name, and for every name from the date in `replaced`.
+# `levels-from` is the area whose levels of need replace the model's
 # for a council that has no pack. `procedures-from` is the area whose escalation process replaces the
 # model's, for a council that has no process of its own.
 #
@@ -30,8 +31,8 @@ authorities:
   oxfordshire: {name: Oxfordshire}
   staffordshire: {name: Staffordshire}
   suffolk: {name: Suffolk}
-  surrey: {name: Surrey, also: [east-surrey, west-surrey],
-    namesake: "East Surrey and West Surrey replace it on 1 April 2027. Their own rules and contacts are not included."}
+  surrey: {name: Surrey, also: [east-surrey, west-surrey], replaced: 2027-04-01,
+    namesake: "East Surrey and West Surrey replace Surrey on 1 April 2027. Their own rules and contacts are not included."}
   warwickshire: {name: Warwickshire}
   west-sussex: {name: West Sussex, procedures-from: sussex}
   worcestershire: {name: Worcestershire}
