@@ -5,5 +5,8 @@
 
 /* From an item's id to the earliest "step-done" event that names it. (transfer container) */
 GHashTable *safeguard_step_done_index (const SafeguardResult *result);
-/* The notice for an @event that completes nothing. (transfer full) */
-char *safeguard_step_done_say_unused (SafeguardEvent *event);
+/* Warns that @event completes nothing, in a kind of record that applies these events itself. */
+void safeguard_step_done_warn (SafeguardResult *result, SafeguardEvent *event);
+/* A copy of one of the warnings of @result. If it is the one above, the copy also lists the open
+ * steps, which were not known when it was made. (transfer full) */
+char *safeguard_step_done_complete_warning (SafeguardResult *result, const char *warning);

@@ -5,9 +5,14 @@
 #include <string.h>
 
 #include "safeguard-former-text-private.h"
+#include "safeguard-join-private.h"
 #include "safeguard-plan-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-summary-notices-private.h"
+
+#define MAX_LISTED 8
+/* A result keeps its warning about an unused entry under this key. */
+#define UNUSED_WARNING "safeguard-unused-step-done"
 
 static gboolean
 takes_step_done (const SafeguardItemParts *item)
@@ -89,6 +94,66 @@ safeguard_step_done_index (const SafeguardResult *result)
   return events;
 }
 
+/* (transfer full) */
+static char *
+say_unused (SafeguardEvent *event)
+{
+  return g_strdup_printf ("Entry %s marks a step as done, but has no effect. That step is not on "
+                          "the checklist, or needs its own type of entry.",
+                          safeguard_event_get_id (event));
+}
+
+/* Appends a sentence that starts with @opening, unless there are no @ids. */
+static void
+append_ids (GString *text, const char *opening, const GPtrArray *ids)
+{
+  guint n = MIN (ids->len, MAX_LISTED);
+
+  for (guint i = 0; i < n; i++)
+    {
+      if (i == 0)
+        g_string_append_printf (text, " %s ", opening);
+      safeguard_join_separate (text, i, i + 1 == ids->len, " and ");
+      g_string_append_printf (text, "'%s'", (const char *)ids->pdata[i]);
+    }
+  if (ids->len > n)
+    g_string_append_printf (text, " and %u more", ids->len - n);
+  if (n > 0)
+    g_string_append_c (text, '.');
+}
+
+/* (transfer full) */
+static char *
+add_open_steps (const SafeguardPlan *plan, const char *notice)
+{
+  g_autoptr (GPtrArray) steps = g_ptr_array_new ();
+  g_autoptr (GPtrArray) events = g_ptr_array_new ();
+  GString *text = g_string_new (notice);
+
+  for (guint i = 0; i < plan->items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->items->pdata[i]);
+
+      if (!safeguard_item_parts_is_open (item))
+        continue;
+      if (takes_step_done (item))
+        g_ptr_array_add (steps, (gpointer)item->id);
+      else if (!g_ptr_array_find_with_equal_func (events, item->act, g_str_equal, NULL))
+        g_ptr_array_add (events, (gpointer)item->act);
+    }
+  append_ids (text,
+              steps->len == 1 ? "The open step that it can name is"
+                              : "The open steps that it can name are",
+              steps);
+  append_ids (text,
+              steps->len > 0 ? "The others need the entries" : "The open steps need the entries",
+              events);
+  if (steps->len + events->len == 0)
+    g_string_append (text, " No step is open.");
+
+  return g_string_free (text, FALSE);
+}
+
 static void
 warn_of_unused (SafeguardPlan *plan, GHashTable *unused)
 {
@@ -100,8 +165,10 @@ warn_of_unused (SafeguardPlan *plan, GHashTable *unused)
 
       if (id != NULL && !g_hash_table_contains (unused, id))
         continue;
-      safeguard_summary_take_entry_notice (&plan->answer,
-                                           safeguard_step_done_say_unused (events->pdata[i]));
+
+      g_autofree char *notice = say_unused (events->pdata[i]);
+
+      safeguard_summary_take_entry_notice (&plan->answer, add_open_steps (plan, notice));
       return;
     }
 }
@@ -135,10 +202,19 @@ safeguard_step_done_apply (SafeguardPlan *plan)
   warn_of_unused (plan, events);
 }
 
-char *
-safeguard_step_done_say_unused (SafeguardEvent *event)
+void
+safeguard_step_done_warn (SafeguardResult *result, SafeguardEvent *event)
 {
-  return g_strdup_printf ("Entry %s marks a step as done, but has no effect. That step is not on "
-                          "the checklist, or needs its own type of entry.",
-                          safeguard_event_get_id (event));
+  char *warning = say_unused (event);
+
+  g_object_set_data (G_OBJECT (result), UNUSED_WARNING, warning);
+  safeguard_result_take_warning (result, warning);
+}
+
+char *
+safeguard_step_done_complete_warning (SafeguardResult *result, const char *warning)
+{
+  return warning == g_object_get_data (G_OBJECT (result), UNUSED_WARNING)
+             ? add_open_steps (safeguard_result_peek_plan (result), warning)
+             : g_strdup (warning);
 }
