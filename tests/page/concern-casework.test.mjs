@@ -173,7 +173,7 @@ test('a GP cannot close the record until a second report is sent', async () => {
   await openSigns(page);
   await click(page, '[name=q-signs][value=sexual-abuse]');
   await press(page, 'Continue to the record');
-  await chooseEvent(page, 'Referral decided');
+  await chooseEvent(page, 'Referral accepted');
   await press(page, ADD);
   await chooseEvent(page, 'Case closed');
   await press(page, ADD);
