@@ -92,7 +92,7 @@ timescales:
     also: [decision-whether-there-is-a-serious-case-review]
     limit: 1 month
     starts: authority-aware
-    met-by: [serious-case-review-decided, criteria-not-met, no-review-decided]
+    met-by: [serious-case-review-decided, criteria-not-met, no-review-decided, learning-review-decided]
     holder: chair-of-the-board
     cite: {document: working-together, section: chapter 4}
   serious-case-review:
@@ -219,6 +219,10 @@ reviews:
       cite: {document: working-together, section: chapter 4}
   checklist:
     contradicted-decision: {do: "Notify Ofsted if the facts are right. Otherwise, correct them."}
+    panel-of-experts-told:
+      after: [serious-case-review-decided, learning-review-decided, no-review-decided]
+      until: [serious-case-review-completed]
+    local-review-published: {after: [serious-case-review-completed], until: [serious-case-review-withheld], in-summary: true}
   procedure:
     name: The serious case review process
     cite:
@@ -229,14 +233,60 @@ reviews:
         name: An incident has been identified
         also: [somebody-is-aware-of-an-incident]
         holder: [local-authority, chair-of-the-board]
-        leads-to: [serious-case-review]
+        leads-to: [serious-case-review, learning-review]
         clocks: [notify-incident, serious-case-review-decision]
+        cite: {document: working-together, section: chapter 4}
+      - id: learning-review
+        name: Another multi-agency learning review
+        do: carry out the learning review
+        holder: partnership
+        leads-to: [serious-case-review, learning-and-actions]
+        when: learning-review-decided
+        optional: true
         cite: {document: working-together, section: chapter 4}
     acts:
       panel-of-experts-told:
         stage: [awareness, serious-case-review]
         name: The national panel of independent experts is informed of the decision
         also: [the-national-panel-of-independent-experts-is-told-what-was-decided]
+        cite: {document: working-together, section: chapter 4}
+      serious-case-review-decided:
+        stage: awareness
+        name: It is decided to hold a serious case review
+        also: [a-serious-case-review-is-decided-on, local-review-decided]
+        by: [chair-of-the-board, partnership]
+        replaces: [learning-review-decided]
+        replaces-until: [learning-review-completed]
+        enters: serious-case-review
+        expects: [criteria-met]
+        cite: {document: working-together, section: chapter 4}
+      learning-review-decided:
+        stage: awareness
+        name: It is decided to hold a learning review instead of a serious case review
+        replaces: [no-review-decided, serious-case-review-decided]
+        replaces-until: [serious-case-review-completed]
+        enters: learning-review
+        cite: {document: working-together, section: chapter 4}
+      learning-review-completed:
+        stage: learning-review
+        name: The learning review is completed
+        after: [learning-review-decided]
+        enters: learning-and-actions
+        implies: [learning-review-decided]
+        cite: {document: working-together, section: chapter 4}
+      # The duties that follow the withholding of a local review began in 2018.
+      serious-case-review-withheld:
+        stage: learning-and-actions
+        name: The review is not published, and a reason is given
+        also: [publication-withheld]
+        after: [serious-case-review-decided]
+        when: {not: local-review-published}
+        requires: [reason]
+        cite: {document: working-together, section: chapter 4}
+      review-closed:
+        name: The review is closed
+        after: {any: [criteria-not-met, no-review-decided, serious-case-review-completed, learning-review-completed]}
+        closes: closed
         cite: {document: working-together, section: chapter 4}
   names:
     local-authority: The local authority

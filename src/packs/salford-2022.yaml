@@ -2138,8 +2138,8 @@ governance:
       also: [listening-loop]
       about: partnership
       x-outline: true
-      x-from-document: [views-heard]
-      cite: &feedback {document: arrangements, section: section 9}
+      x-from-document: [views-heard, views-acted-on, response-shared]
+      cite: &feedback [{document: arrangements, section: section 2.2}, {document: arrangements, section: section 9}]
       stages:
         - id: work
           name: Listening and responding

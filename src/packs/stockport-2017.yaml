@@ -2245,6 +2245,24 @@ escalation:
           timescales.
         cite: {document: report, section: Looked After Children}
 
+reviews:
+  checklist:
+    # `ofsted-told` is not an act after June 2018, so the step does not apply to a rapid review.
+    learning-panel-considered:
+      name: The learning and improvement panel considers the case
+      do: Consider the case at the learning and improvement panel, which can choose a serious case review, a learning review or neither.
+      done: Case considered by the learning and improvement panel
+      short: Take the case to the learning panel
+      who: the learning and improvement panel
+      stage: awareness
+      order: 100
+      comes-first: unless-urgent
+      headline: Take the case to the learning and improvement panel, which considers what review is needed.
+      after: [ofsted-told]
+      until: [serious-case-review-decided, learning-review-decided, no-review-decided]
+      in-summary: true
+      cite: {document: report, section: Learning and Improvement Committee}
+
 governance:
   # All as reported: what the Board did in 2017/18, not what it was bound to.
   bodies:
@@ -3259,7 +3277,8 @@ governance:
       also: [operation-encompass]
       about: child
       x-outline: true
-      x-from-document: [school-notified]
+      # The report only plans the scheme, for 2018/19.
+      x-from-document: []
       cite: &encompass {document: report, section: Children exposed to Domestic abuse}
       stages:
         - id: work

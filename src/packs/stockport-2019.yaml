@@ -2913,6 +2913,39 @@ governance:
           requires: [reason]
           closes: withdrawn
           cite: *freedom-of-information
+    child-death-review:
+      name: A review by the Child Death Overview Panel
+      also: [child-death, cdop]
+      x-outline: true
+      x-from-document: [panel-reviewed]
+      cite: &child-death-review {document: arrangements, section: Child Death Overview Panel (CDOP)}
+      stages:
+        - id: work
+          name: Review by the panel
+          holder: cdop
+          cite: *child-death-review
+      acts:
+        child-death-known:
+          name: The child's death becomes known
+          also: [opened]
+          enters: work
+          cite: *child-death-review
+        panel-reviewed:
+          name: The panel reviews the death
+          to-do: Review the death, and record whether it raises a concern about safeguarding children in Stockport.
+          stage: [work]
+          closes: completed
+          table: Child deaths reviewed
+          report-section: activity
+          fields:
+            safety-concern:
+              name: It raised a concern about safeguarding children in Stockport
+              type: yes-or-no
+              required: true
+              in-year: count
+              follow-up: {values: ["yes"], do: Escalate the panel's concern to the Executive for action.}
+            learning: {name: Learning, type: text}
+          cite: *child-death-review
     handover:
       name: A handover of records and unfinished work
       also: [data-transfer]

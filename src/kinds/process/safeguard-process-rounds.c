@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-process-rounds-private.h"
 
+#include "safeguard-act-keys-private.h"
 #include "safeguard-acts-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-reckoning-private.h"
@@ -83,6 +84,17 @@ safeguard_process_item_repeat (SafeguardItemParts *parts, gboolean is_current)
     parts->due = next.day;
 }
 
+/* An act's `x-due-on` names a field that another act requires. It is text, and may not be a date.
+ */
+static const char *
+find_text_field (const SafeguardActRule *from, const char *due_on)
+{
+  gboolean is_required = from != NULL && due_on != NULL
+                         && g_strv_contains ((const char *const *)from->particulars, due_on);
+
+  return is_required ? due_on : NULL;
+}
+
 /* Returns 0 if there is none. The result already warns about a value that is not a date. */
 static SafeguardDayNumber
 find_agreed_date (SafeguardResult *result,
@@ -91,13 +103,15 @@ find_agreed_date (SafeguardResult *result,
 {
   g_autoptr (GPtrArray) events = safeguard_history_sort_events (result->context.history);
   g_autoptr (GHashTable) seen = g_hash_table_new (NULL, NULL);
+  const char *due_on = safeguard_act_rule_say (act, procedure, "x-due-on");
   SafeguardDayNumber agreed = 0;
 
   for (guint i = 0; i < events->len; i++)
     {
       const SafeguardActRule *from
           = safeguard_acts_find (procedure, safeguard_event_get_event_type (events->pdata[i]));
-      const char *field = find_date_field (procedure, from, act);
+      const char *typed = find_date_field (procedure, from, act);
+      const char *field = typed != NULL ? typed : find_text_field (from, due_on);
       const char *text
           = field != NULL ? safeguard_event_peek_particular (events->pdata[i], field) : NULL;
       SafeguardMoment date;

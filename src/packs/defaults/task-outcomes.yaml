@@ -30,7 +30,7 @@ incident:
   local-review-decided: [learning-review-decided, no-review-decided]
   information-received: [&reminder {act: reminder-sent, list: agencies}]
   returns-complete: [reminder-sent]
-  local-review-published: [publication-withheld]
+  local-review-published: [publication-withheld, serious-case-review-withheld]
 
 dispute:
   responded: [escalated]
