@@ -241,12 +241,18 @@ reviews:
         do: carry out the learning review
         holder: partnership
         leads-to: [serious-case-review, learning-and-actions]
+        clocks: [notify-incident]
         when: learning-review-decided
         optional: true
         cite: {document: working-together, section: chapter 4}
     acts:
+      ofsted-told:
+        stage: [awareness, serious-case-review, learning-review]
+        name: Ofsted is notified
+        also: [ofsted-is-told, notification-sent, secretary-of-state-and-ofsted-notified]
+        cite: {document: working-together, section: chapter 4}
       panel-of-experts-told:
-        stage: [awareness, serious-case-review]
+        stage: [awareness, serious-case-review, learning-review]
         name: The national panel of independent experts is informed of the decision
         also: [the-national-panel-of-independent-experts-is-told-what-was-decided]
         cite: {document: working-together, section: chapter 4}
@@ -272,7 +278,6 @@ reviews:
         name: The learning review is completed
         after: [learning-review-decided]
         enters: learning-and-actions
-        implies: [learning-review-decided]
         cite: {document: working-together, section: chapter 4}
       # The duties that follow the withholding of a local review began in 2018.
       serious-case-review-withheld:

@@ -57,6 +57,9 @@ class SeriousCaseReview(unittest.TestCase):
         self.assertFalse({self.PUBLISHED, 'serious-case-review-completed'} & set(done))
         self.assertEqual(record.evaluate().status, 'closed')
 
+    def test_a_learning_review_does_not_end_the_duty_to_notify(self):
+        self.assertEqual(list_states(self.start('learning-review-decided'))['ofsted-told'], 'due')
+
     def test_a_later_decision_replaces_an_earlier_one(self):
         reviews = {'learning-review-decided': 'learning-review-completed',
                    'serious-case-review-decided': 'serious-case-review-completed'}
