@@ -9,7 +9,7 @@ import sys
 
 import house
 
-MAX_WORDS = 121_000
+MAX_WORDS = 115_000
 GENERATED = '<!-- Written by ./run reference.'
 
 
