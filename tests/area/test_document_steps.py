@@ -60,6 +60,21 @@ class SeriousCaseReview(unittest.TestCase):
     def test_a_learning_review_does_not_end_the_duty_to_notify(self):
         self.assertEqual(list_states(self.start('learning-review-decided'))['ofsted-told'], 'due')
 
+    def test_a_learning_review_does_not_make_an_incident_notifiable(self):
+        for events in [], ['authority-aware']:
+            record = Area.open('stockport', now='2018-03-01').create('incident')
+            record.add('facts', child_died=False, child_seriously_harmed=False, **ABUSE)
+            for event in *events, 'learning-review-decided':
+                record.add(event)
+            done = follow(record)
+            self.assertIn('learning-review-completed', done)
+            self.assertFalse({'ofsted-told', 'criteria-met'} & set(done), events)
+            self.assertEqual(record.evaluate().status, 'closed')
+
+    def test_a_completed_learning_review_shows_that_it_was_chosen(self):
+        done = follow(self.start('ofsted-told', 'learning-review-completed'))
+        self.assertNotIn(self.PANEL, done)
+
     def test_a_later_decision_replaces_an_earlier_one(self):
         reviews = {'learning-review-decided': 'learning-review-completed',
                    'serious-case-review-decided': 'serious-case-review-completed'}
