@@ -84,8 +84,8 @@ safeguard_process_item_repeat (SafeguardItemParts *parts, gboolean is_current)
     parts->due = next.day;
 }
 
-/* An act's `x-due-on` names a field that another act requires. It is text, and may not be a date.
- */
+/* An act's `x-safeguard-due-on` names a field that another act requires, and that may not be a
+ * date. The key is private. Older libraries ignore it, but would reject `due-for` on text. */
 static const char *
 find_text_field (const SafeguardActRule *from, const char *due_on)
 {
@@ -103,7 +103,7 @@ find_agreed_date (SafeguardResult *result,
 {
   g_autoptr (GPtrArray) events = safeguard_history_sort_events (result->context.history);
   g_autoptr (GHashTable) seen = g_hash_table_new (NULL, NULL);
-  const char *due_on = safeguard_act_rule_say (act, procedure, "x-due-on");
+  const char *due_on = safeguard_act_rule_say (act, procedure, "x-safeguard-due-on");
   SafeguardDayNumber agreed = 0;
 
   for (guint i = 0; i < events->len; i++)
