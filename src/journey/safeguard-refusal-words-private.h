@@ -9,7 +9,7 @@ typedef enum
 {
   SAFEGUARD_REFUSAL_NONE,
   SAFEGUARD_REFUSAL_OF_REFERRAL,       /* by children's social care */
-  SAFEGUARD_REFUSAL_OF_OTHER_REFERRAL, /* by another service, or by the family */
+  SAFEGUARD_REFUSAL_OF_OTHER_REFERRAL, /* by another service or the family, or not yet accepted */
   SAFEGUARD_REFUSAL_OF_SOMETHING_ELSE,
 } SafeguardRefusal;
 

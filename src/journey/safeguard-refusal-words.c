@@ -50,13 +50,15 @@ safeguard_refusal_read (const char *name)
       gboolean refuses = is_listed ("refused", *word);
       gboolean accepts = is_listed ("accepted", *word);
       gboolean is_last_word = word[1] == NULL;
+      gboolean only_refuses = is_negative || (refuses && !is_listed ("vague", *word))
+                              || (accepts && follows_negative);
 
       /* "Not refused" says that it was accepted. */
       is_refused |= (follows_negative ? accepts : refuses) || (is_negative && is_last_word);
+      has_more_words |= !only_refuses && !is_listed ("ignored", *word);
       follows_negative |= is_negative;
       names_referral |= is_listed ("referral", *word);
       names_other |= is_listed ("others", *word);
-      has_more_words |= !is_negative && !refuses && !accepts && !is_listed ("ignored", *word);
     }
   if (!is_refused)
     return SAFEGUARD_REFUSAL_NONE;

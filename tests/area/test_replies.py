@@ -38,7 +38,7 @@ class Referrals(unittest.TestCase):
     def test_a_refusal_is_never_offered_as_accepted(self):
         for name in ('referral-declined', 'referral-refused', 'Referral rejected', 'referralDeclined', 'referral-denied',
                      'referral-not-accepted', 'referral-turned-down', 'referral-not-taken-up', 'threshold-not-met',
-                     'social-care-said-no', 'declined', 'not-accepted', 'nfa'):
+                     'social-care-said-no', 'referral-returned', 'declined', 'turned-down', 'not-accepted', 'nfa'):
             offers = list_offers(self.record, name)
             self.assertEqual(offers[0], REFUSED, name)
             self.assertNotIn(ACCEPTED, offers, name)
@@ -52,6 +52,12 @@ class Referrals(unittest.TestCase):
 
     def test_another_refusal_is_not_social_cares(self):
         for name in 'camhs-referral-declined', 'parents-refused-referral', 'early-help-refused':
+            offers = list_offers(self.record, name)
+            self.assertNotEqual(offers[0], REFUSED, name)
+            self.assertNotIn(ACCEPTED, offers, name)
+
+    def test_words_that_may_mean_something_else_do_not_close_the_referral(self):
+        for name in 'returned', 'turned-up', 'failed', 'assessment-refused', 'referral-not-yet-accepted':
             offers = list_offers(self.record, name)
             self.assertNotEqual(offers[0], REFUSED, name)
             self.assertNotIn(ACCEPTED, offers, name)

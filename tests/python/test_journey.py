@@ -36,6 +36,24 @@ class JourneyTest(unittest.TestCase):
         self.assertEqual(self.journey.get_id(), 'c-1')
         self.assertIn('core-group-held', self.journeys.get_events())
 
+    def test_a_refused_referral_is_never_offered_the_event_for_acceptance(self):
+        for name in 'referral-declined', 'referral-refused', 'camhs-referral-declined':
+            with self.assertRaises(GLib.Error) as caught:
+                self.journey.append_event(name, date(2026, 1, 6))
+            self.assertIn('no-further-action', str(caught.exception))
+            self.assertNotIn('referral-decided', str(caught.exception))
+
+    def test_a_referral_that_was_not_accepted_needs_no_assessment(self):
+        def list_next(*events):
+            journey = Safeguard.Journey.new(self.journeys, 'c-2')
+            for day, event in enumerate(('referral-received', *events), 5):
+                journey.append_event(event, date(2026, 1, day))
+            return [clock.get_id() for clock in self.journeys.follow_at(journey, '2026-01-09T12:00').get_next()]
+
+        self.assertEqual(list_next('referral-not-accepted'), [])
+        self.assertIn('strategy-discussion', list_next('significant-harm-suspected', 'referral-not-accepted'))
+        self.assertIn('initial-conference', list_next('strategy-discussion', 'referral-not-accepted'))
+
     def test_follow(self):
         self.journey.append_event('referral-received', date(2026, 1, 5))
         self.journey.append_event('icpc', '2026-01-28')
