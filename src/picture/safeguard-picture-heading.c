@@ -191,9 +191,9 @@ add_notices (SafeguardSvg *svg, SafeguardSummary *summary)
 
 /* Its advice about such entries is left out, but a reader must know that the rows may be wrong. */
 static gboolean
-has_doubtful_entries (SafeguardRuling *subject)
+has_doubtful_entries (SafeguardRuling *answer)
 {
-  const SafeguardResult *result = SAFEGUARD_IS_RESULT (subject) ? SAFEGUARD_RESULT (subject) : NULL;
+  const SafeguardResult *result = SAFEGUARD_IS_RESULT (answer) ? SAFEGUARD_RESULT (answer) : NULL;
 
   return result != NULL && result->warnings != NULL
          && result->warnings->len > result->n_safety_warnings;
@@ -220,7 +220,7 @@ safeguard_picture_begin_case (SafeguardRuling *answer, const SafeguardCaseHeadin
       svg, heading->is_overdue ? SAFEGUARD_TEXT_STYLE_ALARM : SAFEGUARD_TEXT_STYLE_PLAIN,
       heading->dates);
   safeguard_svg_add_text (svg, SAFEGUARD_TEXT_STYLE_PLAIN, step);
-  if (has_doubtful_entries (heading->subject))
+  if (has_doubtful_entries (answer))
     safeguard_svg_add_text (svg, SAFEGUARD_TEXT_STYLE_FAINT,
                             "This picture may be incomplete, because the record needs checking.");
 

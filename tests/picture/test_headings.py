@@ -92,6 +92,12 @@ class Notices(unittest.TestCase):
                 for notice in picture.summary['safety_notices']:
                     self.assertIn(notice, picture.words)
 
+    def test_a_report_of_risk_that_was_set_aside_is_kept(self):
+        events = [RAISED, ('at-risk', '2026-11-03'), ('at-risk-ended', '2026-11-20'), ('at-risk', '2026-11-10')]
+        picture = Picture('dispute', events)
+        warning, = set(picture.summary['notices']) - set(Picture('dispute', events[:-1]).summary['notices'])
+        self.assertIn(warning, picture.words)
+
     def test_an_old_report_of_danger_keeps_every_notice(self):
         picture = Picture('concern', [('facts', '2026-11-02', {'immediate-danger': 'yes'})])
         self.assertTrue(picture.summary['other_notices'])

@@ -174,9 +174,10 @@ safeguard_unused_acts_summarise (SafeguardResult *result,
                                            ? "the record was not closed at the time"
                                            : reasons[i].because);
 
+      /* A report of risk was set aside, so a picture must show this too. */
       if (reasons[i].brief == NULL)
         {
-          safeguard_summary_add_entry_notice (parts, full);
+          safeguard_summary_add_notice (parts, full);
           continue;
         }
       g_string_append_printf (list, "%s'%s' on %s", total > 0 ? "; " : "", name, date);
