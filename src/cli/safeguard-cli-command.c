@@ -377,8 +377,11 @@ static GPtrArray *
 list_missing_arguments (SafeguardCommand *self, guint n, guint least)
 {
   const char *usage = self->verb->arguments;
-  /* "[FILE]" is only optional at a terminal. One argument can have alternatives, with spaces. */
-  g_auto (GStrv) words = g_strsplit_set (usage + (*usage == '['), least > 1 ? "[] " : "[]", -1);
+  /* "[NAME] RECORD" starts with an optional argument, but "[FILE]" is optional only at a terminal.
+   */
+  const char *rest = *usage == '[' ? strstr (usage, "] ") : NULL;
+  /* One argument can have alternatives, with spaces. */
+  g_auto (GStrv) words = g_strsplit_set (rest != NULL ? rest : usage, least > 1 ? "[] " : "[]", -1);
   GPtrArray *names = g_ptr_array_new_with_free_func (g_free);
 
   for (guint i = 0; words[i] != NULL && names->len < least; i++)

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-cli-help-private.h"
 
+#include "safeguard-cli-system-private.h"
+
 #define HEADING(text)
 #define SUBJECT(title, names, guide)
 #define COMMAND(name) extern const SafeguardCliVerb safeguard_cli_##name;
@@ -34,6 +36,18 @@ print_verb (FILE *stream, const SafeguardCliVerb *verb)
   safeguard_cli_print_line (stream, "  %-30s  %s", line, verb->summary);
 }
 
+/* A pipe gets the line breaks of @text, and a terminal gets those that fit its width. */
+static void
+print_paragraph (FILE *stream, const char *text)
+{
+  g_autofree char *line = g_strdelimit (g_strdup (text), "\n", ' ');
+
+  if (safeguard_cli_measure_terminal (stream) != 0)
+    safeguard_cli_print_line (stream, "%s", line);
+  else
+    fprintf (stream, "%s\n", text);
+}
+
 /* Prints the heading at @position and its commands. */
 static void
 print_section (FILE *stream, guint position)
@@ -57,9 +71,9 @@ print_main_verbs (FILE *stream)
   fputc ('\n', stream);
   for (guint i = 0; i < G_N_ELEMENTS (main_verbs); i++)
     print_verb (stream, main_verbs[i]);
-  fputs ("\nRun safeguard help --all for the other commands, or help thresholds, governance,\n"
-         "reviews, escalation or fund for one subject.\n",
-         stream);
+  fputc ('\n', stream);
+  print_paragraph (stream, "Run safeguard help --all for the other commands, or help thresholds, "
+                           "governance, reviews,\nescalation or fund for one subject.");
 }
 
 static void
@@ -82,18 +96,17 @@ print_all_verbs (FILE *stream)
 int
 safeguard_cli_print_usage (FILE *stream, gboolean lists_all)
 {
-  fputs ("Usage: safeguard COMMAND [OPTIONS] [FILE]\n\n"
-         "Applies published child safeguarding arrangements to a case. Each answer gives\n"
-         "its reasons, its sources and what is not known. It does not replace a\n"
-         "professional's judgement.\n",
-         stream);
+  fputs ("Usage: safeguard COMMAND [OPTIONS] [FILE]\n\n", stream);
+  print_paragraph (stream, "Applies published child safeguarding arrangements to a case. Each "
+                           "answer gives its reasons,\nits sources and what is not known. It does "
+                           "not replace a professional's judgement.");
   if (lists_all)
     print_all_verbs (stream);
   else
     print_main_verbs (stream);
-  fputs ("Run safeguard help COMMAND for options and examples, or safeguard --version for\n"
-         "the version.\n\n"
-         "Examples:\n"
+  print_paragraph (stream, "Run safeguard help COMMAND for options and examples, or safeguard "
+                           "--version for the version.");
+  fputs ("\nExamples:\n"
          "  safeguard new incident r1.json --area leeds\n"
          "  safeguard add r1.json authority-aware at=yesterday\n"
          "  safeguard due 'rapid review' today\n",

@@ -76,7 +76,7 @@ print_remedy (const char *remedy, SafeguardPage *page)
       {
         g_autofree char *indented = g_strconcat ("  ", *line, NULL);
 
-        safeguard_page_line (page, SAFEGUARD_TONE_PLAIN, indented);
+        safeguard_page_whole_line (page, SAFEGUARD_TONE_PLAIN, indented);
       }
     else
       safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  ", *line);

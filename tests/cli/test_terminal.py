@@ -53,6 +53,21 @@ class Terminal(CommandTest):
                           ('new', 'risk', 'r.json', '--area', 'bath-and-north-east-somerset')):
             self.assertIn(max(map(len, self.at_terminal(60, arguments).splitlines())), range(40, 61), arguments)
 
+    def test_lines_to_copy_into_a_pack_stay_whole(self):
+        self.file('ours.yaml', 'safeguard-pack: 1\nid: ours\noverlays: rutland\nin-force: {from: 2026-04-01}\n'
+                  'adopts: {model: 2026, by: the lead safeguarding partners}\n'
+                  'escalation: {ladders: {between-partners: [{id: model-executive, name: Board}]}}\n')
+        check = ('policy', 'check', 'ours.yaml')
+        lines = [line for line in self.at_terminal(40, check, is_piped=True).splitlines() if line.startswith('    ')]
+        self.assertGreater(max(map(len, lines)), 40)
+        self.assertLessEqual(set(lines), set(self.at_terminal(40, check).splitlines()))
+
+    def test_the_main_help_is_wrapped_only_on_a_terminal(self):
+        shown, piped = self.at_terminal(70, ['--help']), self.at_terminal(70, ['--help'], is_piped=True)
+        self.assertEqual(shown.split(), piped.split())
+        self.assertLessEqual(max(map(len, shown.splitlines())), 70)
+        self.assertIn('Each answer gives its reasons,\nits sources', piped)
+
 
 if __name__ == '__main__':
     unittest.main()

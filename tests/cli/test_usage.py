@@ -65,6 +65,7 @@ MISUSES = (
     (('new', 'concern'), ': FILE is missing'),
     (('new', 'c1.json'), ': KIND is missing', 'concern, incident, dispute'),
     (('correct', 'c1.json'), ': ID is missing'),
+    (('document',), ': RECORD is missing'),
     (('working-days', '2019-12-20', 'five'), 'whole number'),
     (('working-days', '2019-12-20', '1.5'), 'whole number'),
     (('working-days', '2019-12-20', '5', '6'), "too many arguments: '6'"),
