@@ -118,6 +118,12 @@ test('a printed heading stays with what follows it', async () => {
   assert.deepEqual([...new Set(breaks)], ['avoid']);
 });
 
+test('nothing hidden follows a printout, where it could start a blank page', async () => {
+  const page = await openRecords(await pages.open(), RECORDS.filter(({kind}) => kind === 'incident'));
+  await page.emulateMedia({media: 'print'});
+  assert.deepEqual(await page.locator('#status, #alert').evaluateAll(all => all.map(one => one.checkVisibility())), [false, false]);
+});
+
 task('the budget’s bar stays on the screen', () => pages, async ({open, check}) => {
   const page = await openRecords(await open(), [recordOf('fund', 'F-2', [['received', '2026-05-01', {from: 'police', pence: 30000000}],
     ['budgeted', '2026-05-01', {heading: 'staffing', pence: 25000000}], ['spent', '2026-10-01', {heading: 'staffing', pence: 12000000}]])]);
