@@ -163,6 +163,13 @@ class RunTest(unittest.TestCase):
         self.assertIn('2 passed, 0 failed', self.call('./run test-all'))
         self.assertRegex(self.call('./run test'), r'slowest tests:\n +[\d.]+ s .*\n1 passed, 0 failed.*\n$')
 
+    def test_meson_looks_again_for_a_program_that_the_tests_compare_with(self):
+        self.call('./run build')
+        set_up = self.built('build.ninja').stat().st_mtime_ns
+        self.call('./run install-packages comparisons')
+        self.call('./run build')
+        self.assertNotEqual(self.built('build.ninja').stat().st_mtime_ns, set_up)
+
     def test_a_slow_test_can_be_named(self):
         self.call('./run install-packages page')
         self.assertIn('1 passed, 0 failed', self.call('./run test page'))
