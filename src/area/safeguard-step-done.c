@@ -146,7 +146,8 @@ add_open_steps (const SafeguardPlan *plan, const char *notice)
                               : "The open steps that it can name are",
               steps);
   append_ids (text,
-              steps->len > 0 ? "The others need the entries" : "The open steps need the entries",
+              steps->len > 0 ? "The other open steps are recorded with"
+                             : "The open steps are recorded with",
               events);
   if (steps->len + events->len == 0)
     g_string_append (text, " No step is open.");
