@@ -278,7 +278,6 @@ reviews:
         name: The learning review is completed
         after: [learning-review-decided]
         enters: learning-and-actions
-        implies: [learning-review-decided]
         cite: {document: working-together, section: chapter 4}
       # The duties that follow the withholding of a local review began in 2018.
       serious-case-review-withheld:

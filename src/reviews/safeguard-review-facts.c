@@ -134,12 +134,7 @@ is_going_ahead (SafeguardReviewRuling *self, SafeguardIncidentRuling *incident)
 
   /* The rules before June 2018 have no notification to the national panel. */
   gboolean has_left_first_stage = ruling->progress->visits->len > 1 || ruling->progress->stage > 0;
-  /* Any case can have a learning review, so that does not show that the criteria are met. */
-  gboolean has_only_learning_review
-      = safeguard_review_ruling_count (self, "learning-review-decided") > 0
-        && safeguard_review_ruling_count (self, "serious-case-review-decided") == 0;
-
-  if (has_left_first_stage && !has_only_learning_review)
+  if (has_left_first_stage && !safeguard_review_ruling_has_state (self, "only-learning-review"))
     return TRUE;
 
   /* Ofsted was also notified of incidents that did not call for a serious case review. */

@@ -71,9 +71,9 @@ class SeriousCaseReview(unittest.TestCase):
             self.assertFalse({'ofsted-told', 'criteria-met'} & set(done), events)
             self.assertEqual(record.evaluate().status, 'closed')
 
-    def test_a_completed_learning_review_shows_that_it_was_chosen(self):
-        done = follow(self.start('ofsted-told', 'learning-review-completed'))
-        self.assertNotIn(self.PANEL, done)
+    def test_completing_a_learning_review_does_not_call_off_a_serious_case_review(self):
+        record = self.start('ofsted-told', 'serious-case-review-decided', 'learning-review-completed')
+        self.assertEqual(list_states(record)['serious-case-review-completed'], 'due')
 
     def test_a_later_decision_replaces_an_earlier_one(self):
         reviews = {'learning-review-decided': 'learning-review-completed',
