@@ -101,6 +101,29 @@ class SignOff(unittest.TestCase):
                 self.assertTrue(follow('stockport', *before, *SIGN_OFF, ending).review.closed)
                 self.assertFalse(follow('stockport', *before, *SIGN_OFF, 'reopened', ending).review.closed)
 
+    def test_it_does_not_end_a_review_that_is_decided_afterwards(self):
+        for entry, task in (('local-review-decided', 'local-review-commissioned'),
+                            ('learning-review-decided', 'learning-review-commissioned'),
+                            ('local-review-commissioned', 'review-written')):
+            for pin in None, '2026.12.23':
+                with self.subTest(entry=entry, pin=pin):
+                    tasks = open_ids(follow('stockport', *NO_REVIEW, *SIGN_OFF, entry, pin=pin))
+                    self.assertIn(task, tasks)
+                    self.assertEqual({one.partition('@')[0] for one in tasks}, {
+                        one.partition('@')[0]
+                        for one in open_ids(follow('stockport', *NO_REVIEW, *SIGN_OFF, 'reopened', entry, pin=pin))})
+
+    def test_the_later_review_needs_its_own_sign_off(self):
+        entries = *NO_REVIEW, *SIGN_OFF, 'learning-review-decided', 'learning-review-completed'
+        self.assertIn('action-plan-signed-off', open_ids(follow('stockport', *entries)))
+        self.assertTrue(follow('stockport', *entries, 'action-plan-signed-off').review.closed)
+
+    def test_a_repeated_decision_does_not_reopen_a_finished_review(self):
+        for review, ending in (LOCAL, 'local-review-published'), (LEARNING, 'learning-review-completed'):
+            for repeat in review[-3], review[-1]:
+                with self.subTest(repeat):
+                    self.assertTrue(follow('stockport', *review, ending, *SIGN_OFF, repeat).review.closed)
+
     def test_it_closes_a_review_that_has_nothing_left(self):
         imported = 'imported', {'stage': 'learning-and-actions'}
         for before in ([*NO_REVIEW, 'panel-answered'], [imported, 'learning-review-decided'],
