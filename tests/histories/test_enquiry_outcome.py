@@ -72,11 +72,22 @@ class SecondEnquiry(unittest.TestCase):
     def test_its_no_keeps_the_conference_and_says_how_to_end_it(self):
         for moves in (f'{YES}; {self.AGAIN}; {NO}', f'{YES}; {self.AGAIN}; {NO} covers=bruise',
                       f'{YES}; {self.AGAIN}; {NO}; {NO}', f'{YES}; {self.AGAIN}; {YES}; {NO}',
-                      f'{self.AGAIN}; {YES}; {NO} covers=bruise', f'{YES}; facts unexplained-injury; {NO}'):
+                      f'{self.AGAIN}; {YES}; {NO} covers=bruise', f'{YES}; facts unexplained-injury; {NO}',
+                      f'{YES}; facts neglect; {NO}', f'{YES}; facts sexual-abuse; {NO}; child-seen; {NO}',
+                      f'{YES}; facts neglect id=first; facts sexual-abuse; '
+                      f'strategy-discussion enquiry=no covers=first; {NO}'):
             with self.subTest(moves):
                 case = play(ENQUIRY, moves)
                 self.assertEqual(case.view.steps & {'section-47-enquiry', 'initial-conference'}, {'initial-conference'})
                 self.assertTrue(any('conference-not-required' in notice for notice in notices(case)))
+
+    def test_the_same_enquiry_can_change_its_outcome(self):
+        for between in ('judgement level=4 by=social_worker reason=Substantiated',
+                        'facts unexplained-injury; strategy-discussion enquiry=no'):
+            with self.subTest(between):
+                before = play(ENQUIRY, YES, between)
+                self.assertIn('initial-conference', before.view.steps)
+                self.assertNotIn('initial-conference', before.then(NO).view.steps)
 
     def test_these_still_end_it(self):
         closed = 'assessment-completed; case-closed approved-by=manager reason=Agreed; wait 90'
