@@ -195,7 +195,8 @@ class NoReview(unittest.TestCase):
                 found = result(events)
                 self.assertEqual(states(found, 'review-closed'), ['later'])
                 self.assertNotIn('review-closed', [step.act for step in found.next_steps])
-                self.assertIn(repr(entry.replace('-', ' ')), ' '.join(found.summary.notices))
+                self.assertIn('Do not close this record yet', ' '.join(found.summary.notices))
+                self.assertIn(entry, [item.act for item in found.checklist if item.state in ('due', 'overdue')])
 
 
 class Papers(unittest.TestCase):
