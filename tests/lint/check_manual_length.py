@@ -9,7 +9,8 @@ import sys
 
 import house
 
-MAX_WORDS = 115_000
+# The generated pages have about 55,700 more words, and the whole manual must stay within 170,000.
+MAX_WORDS = 114_200
 GENERATED = '<!-- Written by ./run reference.'
 
 
