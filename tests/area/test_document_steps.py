@@ -16,7 +16,7 @@ def list_open(record):
 
 
 def follow(record, instead=None, fields=None):
-    """Does the first open task until there is none, and returns their ids. `instead` has other events for some tasks."""
+    """Does the first open task until there is none, and returns the ids. `instead` has other events for some."""
     done = []
     while (tasks := list_open(record)) and len(done) < 60:
         task = tasks[0]
@@ -135,7 +135,8 @@ class ChildDeaths(unittest.TestCase):
         for has_concern in False, True:
             record = start_process('stockport', '2019-10-07', 'child-death-review')
             done = follow(record, fields={'panel-reviewed': {'safety-concern': has_concern}})
-            self.assertEqual((done[0], len(done), record.evaluate().status), ('panel-reviewed', 1 + has_concern, 'closed'))
+            self.assertEqual((done[0], len(done), record.evaluate().status),
+                             ('panel-reviewed', 1 + has_concern, 'closed'))
 
 
 class TaskGroups(unittest.TestCase):
@@ -168,13 +169,16 @@ class PrivateFostering(unittest.TestCase):
                              ('private-fostering-visited', 'private-fostering-visit-in-the-first-year'),
                              ('private-fostering-a-year-old', 'private-fostering-visit-later')):
             record.add(event)
-            advice = {item.id.split('@')[0]: str(item.basis) for item in record.evaluate().checklist if item.state == 'advice'}
-            self.assertEqual([advice.get(f'{visit}/{name}') for name in ('suitability', 'report')], ['law', 'law'], visit)
+            advice = {item.id.split('@')[0]: str(item.basis)
+                      for item in record.evaluate().checklist if item.state == 'advice'}
+            self.assertEqual([advice.get(f'{visit}/{name}') for name in ('suitability', 'report')],
+                             ['law', 'law'], visit)
 
 
 class WhoseRule(unittest.TestCase):
     def list_bases(self, *setting):
-        return {str(item.basis) for item in start_process(*setting).evaluate().checklist if item.state in ('due', 'later')}
+        return {str(item.basis) for item in start_process(*setting).evaluate().checklist
+                if item.state in ('due', 'later')}
 
     def test_stockport_only_plans_operation_encompass(self):
         self.assertEqual(self.list_bases('stockport', '2018-03-01', 'encompass'), {'model'})

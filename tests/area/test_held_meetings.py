@@ -142,7 +142,8 @@ class Year(unittest.TestCase):
         area = AREAS['twice a year']
         record = partnership(area)
         record.add('duty-done', at='2025-04-02', duty=DUTY)
-        self.assertIn('2026-03-31', [due for due, _ in year_rows(area, [record, meet(area, '2025-04-01')], '2026-05-01')])
+        self.assertIn('2026-03-31',
+                      [due for due, _ in year_rows(area, [record, meet(area, '2025-04-01')], '2026-05-01')])
 
     def test_the_report_keeps_its_due_date(self):
         area = AREAS[None]

@@ -36,7 +36,8 @@ class Referrals(unittest.TestCase):
         self.record.add('referral-sent')
 
     def test_a_refusal_is_never_offered_as_accepted(self):
-        for name in ('referral-declined', 'referral-refused', 'Referral rejected', 'referralDeclined', 'referral-denied',
+        for name in ('referral-declined', 'referral-refused', 'Referral rejected', 'referralDeclined',
+                     'referral-denied',
                      'referral-not-accepted', 'referral-turned-down', 'referral-not-taken-up', 'threshold-not-met',
                      'social-care-said-no', 'referral-returned', 'declined', 'turned-down', 'not-accepted', 'nfa'):
             offers = list_offers(self.record, name)
@@ -63,7 +64,8 @@ class Referrals(unittest.TestCase):
             self.assertNotIn(ACCEPTED, offers, name)
 
     def test_other_words_get_both_outcomes(self):
-        for name in 'referral-outcome', 'referral-decision', 'referral-accepted', 'referral-decidd', 'referral-not-refused':
+        for name in ('referral-outcome', 'referral-decision', 'referral-accepted', 'referral-decidd',
+                     'referral-not-refused'):
             self.assertLessEqual({ACCEPTED, REFUSED}, set(list_offers(self.record, name)), name)
 
     def test_a_field_for_the_outcome_gets_the_other_event(self):
