@@ -37,12 +37,19 @@ class Referrals(unittest.TestCase):
 
     def test_a_refusal_is_never_offered_as_accepted(self):
         for name in ('referral-declined', 'referral-refused', 'Referral rejected', 'referralDeclined',
-                     'referral-denied',
-                     'referral-not-accepted', 'referral-turned-down', 'referral-not-taken-up', 'threshold-not-met',
-                     'social-care-said-no', 'referral-returned', 'declined', 'turned-down', 'not-accepted', 'nfa'):
+                     'referral-denied', 'referral-not-accepted', 'referral-turned-down', 'referral-not-taken-up',
+                     'threshold-not-met', 'social-care-said-no', 'referral-returned', 'declined', 'turned-down',
+                     'not-accepted', 'nfa'):
             offers = list_offers(self.record, name)
             self.assertEqual(offers[0], REFUSED, name)
             self.assertNotIn(ACCEPTED, offers, name)
+
+    def test_an_acceptance_after_a_refusal_names_the_entry_that_reopens_the_case(self):
+        record, counts = concern('social-worker', additional_need=True), []
+        for event in 'referral-received', REFUSED, ACCEPTED, 'assessment-started':
+            record.add(event)
+            counts.append(sum("'assessment-started'" in notice for notice in record.evaluate().summary.notices))
+        self.assertEqual((counts, record.evaluate().status), ([0, 0, 1, 0], 'open'))
 
     def test_the_first_offer_leaves_the_decision_to_accept_or_challenge(self):
         self.record.add(list_offers(self.record, 'referral-declined')[0])
