@@ -189,8 +189,8 @@ test_bundled (void)
       safeguard_packs_get_resource (), "/org/safeguard/packs", G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
 
   g_assert_cmpuint (g_strv_length (names), >, 10);
-  /* And the list of authorities, four files of the model and nine of defaults. */
-  g_assert_cmpuint (g_strv_length (names) + 14, ==, g_variant_n_children (images));
+  /* And the list of authorities, four files of the model and ten of defaults. */
+  g_assert_cmpuint (g_strv_length (names) + 15, ==, g_variant_n_children (images));
   for (guint i = 0; names[i] != NULL; i++)
     check_bundled (images, "packs", names[i]);
   check_bundled (images, "authorities", "england.yaml");
@@ -198,6 +198,7 @@ test_bundled (void)
   check_bundled (images, "defaults", "england-casework.yaml");
   check_bundled (images, "defaults", "incident-casework.yaml");
   check_bundled (images, "defaults", "record-documents.yaml");
+  check_bundled (images, "defaults", "subject-handles.yaml");
   check_bundled (images, "defaults", "task-outcomes.yaml");
   check_bundled (images, "defaults", "text-reading.yaml");
   check_bundled (images, "defaults", "record-steps.yaml");
