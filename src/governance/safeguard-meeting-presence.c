@@ -431,13 +431,14 @@ free_person (gpointer person)
   g_free (person);
 }
 
-/* The partnership's own staff do not make up the number of agencies. */
+/* The partnership's own staff do not make up the number of agencies. A post that a pack names, such
+ * as the chair, still counts as itself, because a quorum can need it. */
 static const char *
 find_counted_agency (const SafeguardMeeting *meeting, const SafeguardAttendee *attendee)
 {
   const SafeguardOrganisation *who = attendee->organisation;
 
-  if (who == NULL || who->agency == NULL
+  if (who == NULL || who->agency == NULL || safeguard_organisation_is_listed_post (who)
       || safeguard_actors_is_partner (meeting->governance->actors, who->agency)
       || !safeguard_organisation_is_own_partnership (who, meeting->governance->actors, NULL))
     return safeguard_attendee_get_agency (attendee);

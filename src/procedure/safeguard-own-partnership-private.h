@@ -11,3 +11,5 @@
 gboolean safeguard_organisation_is_own_partnership (const SafeguardOrganisation *who,
                                                     const SafeguardActors *actors,
                                                     const char *title);
+/* Whether @who is an actor of the packs that is one person's post, such as `partnership-chair`. */
+gboolean safeguard_organisation_is_listed_post (const SafeguardOrganisation *who);

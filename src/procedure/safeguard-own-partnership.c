@@ -148,3 +148,20 @@ safeguard_organisation_is_own_partnership (const SafeguardOrganisation *who,
   return are_all_in (words, name_words)
          && (is_safeguarding_body || (is_partnership && words->len == 1 && places->len == 0));
 }
+
+gboolean
+safeguard_organisation_is_listed_post (const SafeguardOrganisation *who)
+{
+  static const char *const posts[] = {"chair", "scrutineer", "manager", "administrator", "member"};
+
+  if (who->role == NULL || !safeguard_organisation_is_actor (who))
+    return FALSE;
+
+  g_autoptr (GPtrArray) words = safeguard_tokens_new (who->role);
+
+  for (guint i = 0; i < G_N_ELEMENTS (posts); i++)
+    if (safeguard_tokens_have (words, posts[i]))
+      return TRUE;
+
+  return FALSE;
+}
