@@ -419,15 +419,18 @@ class Steps(Rules):
         self.vary(state('review-closed'), f'in overlay, {UNHARMED}; criteria-not-met; *',
                   {'later': ' | '.join(ticks), 'due': ', '.join(ticks)})
 
-    def test_the_summary_names_the_entry_that_closing_waits_for(self):
+    def test_closing_waits_for_an_open_task(self):
         """prevents-closing"""
         for entry, history in (
-                ('criteria met', f'{HARMED}; criteria-not-met'), ('Other children checked', EXPECTED_DEATH),
-                ('note reviewed', f'{AWARE}, note; criteria-not-met'),
-                ('notification sent', f'{UNHARMED}; notification-sent; facts child-died; criteria-not-met'),
-                (OFSTED.replace('-', ' '), f'{EXPECTED_DEATH} looked-after'),
-                (OFSTED.replace('-', ' ') + ' of care leaver', f'{EXPECTED_DEATH} care-leaver-under-25 age=20')):
-            self.expect(says(f"'{entry}'"), f'{history}; nothing', True)
+                ('criteria-met', f'{HARMED}; criteria-not-met'), ('step-done', EXPECTED_DEATH),
+                ('note-reviewed', f'{AWARE}, note; criteria-not-met'),
+                ('notification-sent', f'{UNHARMED}; notification-sent; facts child-died; criteria-not-met'),
+                (OFSTED, f'{EXPECTED_DEATH} looked-after'),
+                (OFSTED + '-of-care-leaver', f'{EXPECTED_DEATH} care-leaver-under-25 age=20')):
+            self.expect(says('Do not close this record yet'), f'{history}; nothing', True)
+            self.expect(state('review-closed'), f'{history}; nothing', 'later')
+            self.assertIn(entry, [item.act for item in evaluate(f'{history}; nothing').checklist
+                                  if item.state in ('due', 'overdue', 'advice')])
 
 
 class Children(Rules):
