@@ -147,8 +147,12 @@ class Checking(unittest.TestCase):
 
     def test_random_deletions(self):
         usual = yaml.load((ROOT / 'src/packs/defaults/england-casework.yaml').read_text(), yaml.CSafeLoader)['casework']
+        # In an overlay for 1.9, a name that we added later is the overlay's own.
+        later = [name for version, names in usual['new-names'].items() if int(version.split('.')[1]) > 9
+                 for name in names]
         lists = [(part, name, key, value) for part in ('events', 'states', 'kinds', 'stages', 'steps')
-                 for name, rule in usual[part].items() if name not in usual['fixed'] for key, value in rule.items()
+                 for name, rule in usual[part].items() if name not in usual['fixed'] + later
+                 for key, value in rule.items()
                  if key in ('when', 'from', 'until', 'signs', 'opens', 'closes', 'starts', 'for', 'ended-by')
                  and isinstance(value, list) and len(value) > 1]
         chance, rules, paths = random.Random(1), {}, []
