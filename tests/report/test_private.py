@@ -118,7 +118,8 @@ class PrivateTest(unittest.TestCase):
 
     def test_a_marker_reaches_no_chart(self):
         names = ['Police', 'Health', 'Probation', MARKER, f'Police ({MARKER})']
-        self.write('about.csv', f'Item,Value\nPartnership,{MARKER}\n')
+        # Under the partnership's own name, those people would be its staff and not an agency.
+        self.write('about.csv', f'Item,Value\nPartnership,{MARKER}shire Together\n')
         self.write('agencies.csv', 'Agency,Statutory partner\n' + ''.join(f'{name},Yes\n' for name in names))
         self.write('attendance.csv', 'Body,Date,Agency,Present\n' + ''.join(
             f'Executive,{10 + day}/05/2025,{name},{"Yes" if day <= i else "No"}\n'
@@ -157,12 +158,14 @@ class PrivateTest(unittest.TestCase):
                 (10, 'Zyx', 'Yes'), (10, 'Police', 'Yes'), (10, 'Quill', 'No'), (20, 'Quill', 'No'),
                 (20, 'Other', 'No'))))
         self.assertEqual(self.publish()[1]['attendance'],
-                         {'Police': ['1', '1', '100'], 'Other': ['1', '4', '25'], 'Total': ['2', '5', '40']})
+                         {'Police': ['1', '1', '100', 'no'], 'Other': ['1', '4', '25', 'no'],
+                          'Total': ['2', '5', '40', 'no']})
         self.assertIn('\npublish Zyx = yes\n', self.told)
         self.write('safeguard-year.txt', 'Publish ZYX = as Our Trust\npublish quill = as Our Trust\n'
                                          'publish police = no\npublish Police = yes\n')
         self.assertEqual(self.publish()[1]['attendance'],
-                         {'Our Trust': ['1', '3', '33'], 'Other': ['1', '2', '50'], 'Total': ['2', '5', '40']})
+                         {'Our Trust': ['1', '3', '33', 'no'], 'Other': ['1', '2', '50', 'no'],
+                          'Total': ['2', '5', '40', 'no']})
         self.write('safeguard-year.txt', 'publish Zyx = perhaps\n')
         self.assertNotIn('Zyx', self.publish()[0])
         self.assertIn('line 1 is ignored', self.call('office', '--faults', verb='year').stdout)
