@@ -40,6 +40,12 @@ class DueListTest(unittest.TestCase):
         self.assertEqual((due.n_records, due.incomplete, due.summary.danger), (1, False, False))
         self.assertEqual(due.make_table().n_rows, len(due))
 
+    def test_an_owner_limits_the_rows_however_they_are_read(self):
+        for owner, has_assessment in ('Kent County Council', True), ('police', False):
+            due = AREA.list_due(LATE, owner=owner)
+            for rows in due, due.rows, due.get_rows():
+                self.assertEqual('assessment' in [row.checklist_id for row in rows], has_assessment)
+
     def test_a_folder_files_and_records_give_the_same_rows(self):
         rows = [dict(row) for row in AREA.list_due([LATE, DANGER])]
         self.assertEqual(rows[0]['state'], 'danger')
