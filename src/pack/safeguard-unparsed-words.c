@@ -4,8 +4,6 @@
 
 #include <string.h>
 
-#define MAX_WORDS_IN_KEY 3
-
 void
 safeguard_scraps_begin (SafeguardScraps *self, const char *text, gsize length)
 {
@@ -144,23 +142,34 @@ skip_word (const char *at)
   return at;
 }
 
-/* The end of the key that starts at @at, or NULL if there is no key. Text that is cut off is a
- * value if it is in a list, or is too long for a key. */
+/* Whether the quotation mark at @at may start speech inside a value. It may if it differs from the
+ * first mark in @text, or if it follows an odd number of the same marks. */
+static gboolean
+may_start_speech (const char *text, const char *at)
+{
+  gboolean is_inside = FALSE;
+
+  for (const char *c = text; c < at; c += *c == '\\' ? 2 : 1)
+    is_inside ^= *c == *at;
+
+  return is_inside || text[strcspn (text, "\"'")] != *at;
+}
+
+/* The end of the key that starts at @at in @text, or NULL if there is no key. Text that is cut off
+ * could describe danger, so it is a key only if it is one word, outside any list or value. */
 static const char *
-skip_key (const char *at, gboolean is_in_list)
+skip_key (const char *text, const char *at, gboolean is_in_list)
 {
   gboolean is_quoted = *at == '"' || *at == '\'';
   const char *end
       = is_quoted ? at + 1 + strcspn (at + 1, *at == '"' ? "\"{}[]," : "'{}[],") : skip_word (at);
-  guint n_words = 1;
+  gboolean is_quoted_word = is_quoted && skip_word (at + 1) == end;
 
-  for (const char *c = at; c < end; c++)
-    n_words += *c == ' ';
   end = skip_spaces (end + (is_quoted && *end == *at));
   if (*end == ':')
     return end + 1;
 
-  return *end == '\0' && is_quoted && n_words <= MAX_WORDS_IN_KEY && !is_in_list ? end : NULL;
+  return *end == '\0' && is_quoted_word && !is_in_list && !may_start_speech (text, at) ? end : NULL;
 }
 
 /* The end of one word in quotation marks and its colon, or NULL. It is a key even if the comma
@@ -222,7 +231,7 @@ safeguard_unparsed_dup_values (const char *text)
       const char *next = mark == '{' || mark == ',' ? skip_spaces (at) : NULL;
       /* In a sentence, a comma can come before a word and a colon. */
       gboolean may_be_key = next != NULL && (mark == '{' || *next == '"' || *next == '\'');
-      const char *after_key = may_be_key ? skip_key (next, is_in_list) : NULL;
+      const char *after_key = may_be_key ? skip_key (json, next, is_in_list) : NULL;
 
       if (after_key != NULL)
         at = skip_literal (after_key);

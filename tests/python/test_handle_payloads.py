@@ -34,11 +34,15 @@ WITH_DANGER = [f'{{"reason": "{DANGER}', f'[{{"reason": "{DANGER}"}}]', DANGER, 
                f'{{"size": "5" tall", "child-died": false, "reason": "{DANGER}"}}',
                f'{{"reason": "she said "{DANGER}" and hung up"}}', f"{{'seen': False, 'reason': '{DANGER}",
                '{"reason": "he is being\\u0020attacked right now\\u00', json.dumps(json.dumps({'reason': DANGER})),
-               f'{{"reason": "she said "help", "{DANGER}']
+               f'{{"reason": "she said "help", "{DANGER}', '{"reason": "she said "help", "baby not breathing',
+               "{'reason': 'mum's friend said 'help', 'baby not breathing",
+               '{"reason": "she shouted, \'baby not breathing',
+               '{"reason": "she said "help, "baby not breathing', '{"reason": "she shouted, \'not-breathing',
+               '{"reason": "she said "help", "not-breathing', '{"Child died": "No", "Not breathing']
 WITHOUT_DANGER = ['{"child-died": false', '{"immediate-danger": false, "overdose": false, "child-died', '{"child-died"',
                   "{'not-breathing': False, 'te", '{"size": "5" tall", "child-died": false}', '[1]', '12',
                   json.dumps(json.dumps({'not-breathing': False, 'immediate-danger': False})),
-                  '{"Child died": "No", "Not breathing', '{"a": "x" "not-breathing": false}',
+                  '{"Child died": "No", "Not breathing": "No"', '{"a": "x" "not-breathing": false}',
                   '{"reason": "The meeting was moved to Tuesd']
 
 
