@@ -17,13 +17,29 @@ get_refusals (void)
 }
 
 static gboolean
-is_listed (const char *list, const char *word)
+has_word (const SafeguardNode *list, const char *word)
 {
-  SAFEGUARD_NODE_FOREACH (item, safeguard_node_get (get_refusals (), list))
-    if (g_str_equal (item->text, word))
+  SAFEGUARD_NODE_FOREACH (item, list)
+    if (g_strcmp0 (item->text, word) == 0)
       return TRUE;
 
   return FALSE;
+}
+
+static gboolean
+is_listed (const char *list, const char *word)
+{
+  return has_word (safeguard_node_get (get_refusals (), list), word);
+}
+
+/* Whether @words start with a refusal, such as "declined" or "turned down", but not "turned up". */
+static gboolean
+starts_with_refusal (char **words)
+{
+  const SafeguardNode *endings
+      = safeguard_node_get (safeguard_node_get (get_refusals (), "phrases"), words[0]);
+
+  return endings != NULL ? has_word (endings, words[1]) : is_listed ("refused", words[0]);
 }
 
 /* (transfer full) */
@@ -41,31 +57,37 @@ SafeguardRefusal
 safeguard_refusal_read (const char *name)
 {
   g_auto (GStrv) words = list_words (name);
-  gboolean is_refused = FALSE, follows_negative = FALSE;
+  gboolean is_refused = FALSE, is_clear = FALSE, follows_negative = FALSE;
   gboolean names_referral = FALSE, names_other = FALSE, has_more_words = FALSE;
 
   for (char **word = words; *word != NULL; word++)
     {
       gboolean is_negative = is_listed ("negatives", *word);
-      gboolean refuses = is_listed ("refused", *word);
+      gboolean refuses = starts_with_refusal (word);
       gboolean accepts = is_listed ("accepted", *word);
+      gboolean is_about_referral = is_listed ("referral", *word);
       gboolean is_last_word = word[1] == NULL;
-      gboolean only_refuses = is_negative || (refuses && !is_listed ("vague", *word))
-                              || (accepts && follows_negative);
-
       /* "Not refused" says that it was accepted. */
-      is_refused |= (follows_negative ? accepts : refuses) || (is_negative && is_last_word);
-      has_more_words |= !only_refuses && !is_listed ("ignored", *word);
+      gboolean says_refused
+          = (follows_negative ? accepts : refuses) || (is_negative && is_last_word);
+      gboolean is_expected = is_negative || refuses || says_refused || is_about_referral
+                             || is_listed ("ignored", *word);
+
+      is_refused |= says_refused;
+      is_clear |= says_refused && !is_listed ("vague", *word);
+      has_more_words |= !is_expected;
       follows_negative |= is_negative;
-      names_referral |= is_listed ("referral", *word);
+      names_referral |= is_about_referral;
       names_other |= is_listed ("others", *word);
     }
   if (!is_refused)
     return SAFEGUARD_REFUSAL_NONE;
-  if (!names_referral)
-    return has_more_words ? SAFEGUARD_REFUSAL_OF_SOMETHING_ELSE : SAFEGUARD_REFUSAL_OF_REFERRAL;
+  if (names_referral && names_other)
+    return SAFEGUARD_REFUSAL_OF_OTHER_REFERRAL;
 
-  return names_other ? SAFEGUARD_REFUSAL_OF_OTHER_REFERRAL : SAFEGUARD_REFUSAL_OF_REFERRAL;
+  /* Any two of these show that it was the referral that was refused. */
+  return is_clear + names_referral + !has_more_words >= 2 ? SAFEGUARD_REFUSAL_OF_REFERRAL
+                                                          : SAFEGUARD_REFUSAL_OF_SOMETHING_ELSE;
 }
 
 const char *

@@ -202,18 +202,20 @@ refusals:
   if-accepted: referral-decided
   if-refused: no-further-action
   refused: [decline, declined, declines, refuse, refused, refuses, refusal, reject, rejected, rejects, rejection, denied, dismissed,
-            turned, knocked, bounced, returned, screened, below, unaccepted, unsuccessful, unmet, ineligible, inappropriate, failed, nfa]
-  # These can be about something else, such as a missing child, unless the name has a word in `referral`.
+            bounced, returned, screened, below, unaccepted, unsuccessful, unmet, ineligible, inappropriate, failed, nfa]
+  # These can be about something else, such as a missing child, unless the rest of the name is only about a referral.
   vague: [returned, below, failed, unmet, inappropriate]
+  # Each of these is a refusal only before one of its words.
+  phrases: {turned: [down, away], knocked: [back]}
   # One of these means a refusal before a word in `accepted`, or at the end of the name.
   negatives: ["no", not, never, non, didnt, doesnt, wont, "didn't", "doesn't", "won't"]
   accepted: [accept, accepted, acceptance, agreed, approved, met, meet, reached, take, taken, progressed, progressing, proceeding,
-             opened, allocated, eligible, successful, further, action, assessment]
-  referral: [referral, referrals, refferal, referal, refer, referred, marf, mash, threshold, thresholds, social, csc, door, nfa]
+             opened, eligible, successful, further, action, assessment]
+  referral: [referral, referrals, refferal, referal, refer, referred, marf, mash, threshold, thresholds, social, csc, front, nfa]
   # Someone other than children's social care refused, or it has not answered yet.
   others: [onward, camhs, mental, health, housing, early, marac, prevent, channel, adult, parent, parents, mother, father, family,
-           consent, chase, challenge, yet]
-  ignored: [a, an, the, was, is, by, case, down, back, out, "on"]
+           consent, chase, challenge, yet, still]
+  ignored: [a, an, the, was, is, by, case, care, down, away, back, out, "on"]
 
 # `needs` is the kind of data without which nobody can tell whether the timescale was met.
 timescales:
