@@ -39,7 +39,9 @@ class Referrals(unittest.TestCase):
         for name in ('referral-declined', 'referral-refused', 'Referral rejected', 'referralDeclined',
                      'referral-denied', 'referral-not-accepted', 'referral-turned-down', 'referral-not-taken-up',
                      'threshold-not-met', 'social-care-said-no', 'referral-returned', 'declined', 'turned-down',
-                     'not-accepted', 'nfa'):
+                     'not-accepted', 'nfa', 'child-protection-referral-declined', 'child-in-need-referral-rejected',
+                     'social-worker-declined-referral', 'front-door-declined', 'front-door-said-no', 'knocked-back',
+                     'returned-by-social-care', 'below-threshold'):
             offers = list_offers(self.record, name)
             self.assertEqual(offers[0], REFUSED, name)
             self.assertNotIn(ACCEPTED, offers, name)
@@ -50,6 +52,17 @@ class Referrals(unittest.TestCase):
             record.add(event)
             counts.append(sum("'assessment-started'" in notice for notice in record.evaluate().summary.notices))
         self.assertEqual((counts, record.evaluate().status), ([0, 0, 1, 0], 'open'))
+
+    def test_that_notice_lasts_only_while_the_acceptance_has_no_effect(self):
+        for events, expected in ((['case-closed', ACCEPTED], 1), (['case-closed'], 0),
+                                 (['case-closed', 'referral-received', ACCEPTED], 0),
+                                 ([ACCEPTED, 'assessment-completed'], 0), ([ACCEPTED, 'early-help-began'], 0),
+                                 ([ACCEPTED, 'strategy-discussion'], 0)):
+            record = concern('social-worker', additional_need=True)
+            for event in 'referral-received', REFUSED, *events:
+                record.add(event)
+            notices = record.evaluate().summary.notices
+            self.assertEqual(sum("'assessment-started'" in notice for notice in notices), expected, events)
 
     def test_the_first_offer_leaves_the_decision_to_accept_or_challenge(self):
         self.record.add(list_offers(self.record, 'referral-declined')[0])
@@ -65,10 +78,16 @@ class Referrals(unittest.TestCase):
             self.assertNotIn(ACCEPTED, offers, name)
 
     def test_words_that_may_mean_something_else_do_not_close_the_referral(self):
-        for name in 'returned', 'turned-up', 'failed', 'assessment-refused', 'referral-not-yet-accepted':
+        for name in ('returned', 'turned-up', 'failed', 'assessment-refused', 'referral-not-yet-accepted',
+                     'door-not-opened', 'child-returned-to-social-care', 'referral-still-not-accepted',
+                     'referral-failed-to-send'):
             offers = list_offers(self.record, name)
             self.assertNotEqual(offers[0], REFUSED, name)
             self.assertNotIn(ACCEPTED, offers, name)
+
+    def test_a_visit_or_a_wait_for_a_worker_is_not_a_refusal(self):
+        for name in 'not-allocated', 'referral-not-allocated', 'knocked', 'door-knocked', 'social-worker-turned-up':
+            self.assertNotEqual(list_offers(self.record, name)[0], REFUSED, name)
 
     def test_other_words_get_both_outcomes(self):
         for name in ('referral-outcome', 'referral-decision', 'referral-accepted', 'referral-decidd',
