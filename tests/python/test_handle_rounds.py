@@ -89,6 +89,17 @@ class RoundsTest(unittest.TestCase):
         result = LEEDS.ask_concern({}, events, 40)
         self.assertEqual(read_day(result, 'return-home-interview'), ('2026-10-01', 'overdue'))
 
+    def test_an_interview_that_was_declined_can_still_be_held(self):
+        for day, state in (3, 'met'), (12, 'met-late'):
+            result = LEEDS.ask_concern({}, [(MISSING, 0), (BACK, 1), (DECLINED, 2), (HELD, day)], 40)
+            self.assertEqual(read_day(result, 'return-home-interview')[1], state)
+
+    def test_a_round_that_was_held_late_did_not_end_undone(self):
+        for later in [], [(MISSING, 20), (BACK, 21)]:
+            result = LEEDS.ask_concern({}, [(MISSING, 0), (BACK, 0), (DECLINED, 10), (HELD, 12), *later], 40)
+            self.assertEqual(count(result, 'clock-met-late'), 1)
+            self.assertFalse([notice for notice in result.summary.notices if 'ended without' in notice])
+
     def test_each_round_that_ended_undone_has_a_notice(self):
         result = LEEDS.ask_concern({}, [(BACK, 0), (DECLINED, 10), (MISSING, 20), (BACK, 21), (DECLINED, 30)], 40)
         for due in '10 Sep 2026', '1 Oct 2026':

@@ -4,6 +4,7 @@
 
 #include "safeguard-clock-private.h"
 #include "safeguard-concern-endings-private.h"
+#include "safeguard-list-private.h"
 
 #define MAX_UNDONE_NOTICES 3
 
@@ -56,13 +57,14 @@ typedef struct
 {
   const SafeguardItemParts *own; /* the one that the handle has */
   const SafeguardItemParts *latest;
+  gboolean has_later_start; /* another round had started by the day that the handle's was met */
 } Rounds;
 
 static Rounds
 find_rounds (const SafeguardHandleCheck *self, const SafeguardClock *own)
 {
   const GPtrArray *items = safeguard_result_peek_plan (self->result)->items;
-  Rounds found = {NULL, NULL};
+  Rounds found = {NULL, NULL, FALSE};
 
   for (guint i = 0; i < items->len; i++)
     {
@@ -75,6 +77,8 @@ find_rounds (const SafeguardHandleCheck *self, const SafeguardClock *own)
         found.own = item;
       if (found.latest == NULL || item->clock->started.day >= found.latest->clock->started.day)
         found.latest = item;
+      found.has_later_start |= item->clock->started.day > own->started.day
+                               && item->clock->started.day <= own->dates.met.day;
     }
 
   return found;
@@ -125,7 +129,9 @@ safeguard_handle_take_latest_rounds (SafeguardHandleCheck *self, GPtrArray *cloc
                                  && rounds.latest->clock->started.day > own->started.day;
 
       /* The handle's own rules would take a later round's interview for this one's. */
-      if (was_declined (self, rounds.own))
+      gboolean was_held_after_all = own->dates.met.day != 0 && !rounds.has_later_start;
+
+      if (was_declined (self, rounds.own) && !was_held_after_all)
         {
           rounds.own->clock->state = SAFEGUARD_CLOCK_STATE_NOT_APPLICABLE;
           g_set_object ((SafeguardClock **)&clocks->pdata[i], rounds.own->clock);
@@ -134,6 +140,18 @@ safeguard_handle_take_latest_rounds (SafeguardHandleCheck *self, GPtrArray *cloc
       if (has_later_round && !is_still_open && !is_only_sign_of_lateness (clocks->pdata[i]))
         safeguard_handle_take_clock (self, clocks, i, rounds.latest->clock);
     }
+}
+
+/* Whether one of @clocks shows that @round was done, although the record had ended it. */
+static gboolean
+shows_done (const GPtrArray *clocks, const SafeguardClock *round)
+{
+  for (guint i = 0; i < clocks->len; i++)
+    if (safeguard_handle_is_same_deadline (clocks->pdata[i], round)
+        && ((const SafeguardClock *)clocks->pdata[i])->dates.met.day != 0)
+      return TRUE;
+
+  return FALSE;
 }
 
 void
@@ -148,6 +166,9 @@ safeguard_handle_name_undone_rounds (const SafeguardHandleCheck *self,
       const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
 
       if (!item->is_ended_undone || item->clock == NULL || !is_round_of (self, item, item->clock))
+        continue;
+      if (shows_done (safeguard_list_peek_all (self->clocks), item->clock)
+          || shows_done (self->missed, item->clock))
         continue;
 
       g_autofree char *due = safeguard_day_number_to_text (item->clock->dates.due.day);
