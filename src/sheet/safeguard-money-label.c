@@ -11,6 +11,8 @@
 #define BROUGHT "(br?ought\\W+(forward|fwd|down)|b/(f|fwd|d)|bfwd)\\b"
 #define CARRIED "((carried|carry)\\W+(forward|fwd|down|over)|c/(f|fwd|d)|cfwd)\\b"
 #define BALANCE "\\bbal(ance)?\\b"
+#define MONEY "(spend|spending|spent|expenditure|costs?|income)"
+#define SO_FAR "((year\\W+)?to\\W+date|ytd|cumulative)"
 
 /* The first pattern that matches decides. */
 static const struct
@@ -26,8 +28,8 @@ static const struct
     {SAFEGUARD_LABEL_BALANCE,
      "^\\W*" BALANCE "\\W*($|(at|as at|as of|remaining|left|in hand)\\b)"
      "|^\\W*((surplus|deficit|underspend|overspend)\\W*)+(for the year)?$"},
-    {SAFEGUARD_LABEL_NAMED_TOTAL,
-     "(?<!\\bin )\\b(sub)?totals?\\b|^\\W*(year\\W+to\\W+date|ytd|cumulative)\\W*$"},
+    {SAFEGUARD_LABEL_NAMED_TOTAL, "(?<!\\bin )\\b(sub)?totals?\\b|^\\W*(" MONEY "\\W+)?" SO_FAR
+                                  "(\\W+" MONEY ")?(\\W+to\\W+date)?\\W*$"},
 };
 
 /* Every cell of a ledger is tried, and few have a word that starts as one in the patterns does. */
@@ -35,9 +37,9 @@ static gboolean
 may_match (const char *text)
 {
   static const char *const starts[]
-      = {"total",      "subtotal", "grandtotal", "sum",     "over",      "year", "ytd",
-         "cumulative", "bal",      "brought",    "bought",  "carr",      "b/",   "c/",
-         "bfwd",       "cfwd",     "surplus",    "deficit", "underspend"};
+      = {"total",      "subtotal", "grandtotal", "sum",     "over",       "year", "ytd",
+         "cumulative", "bal",      "brought",    "bought",  "carr",       "b/",   "c/",
+         "bfwd",       "cfwd",     "surplus",    "deficit", "underspend", "date"};
 
   for (const char *c = text; *c != '\0'; c++)
     {

@@ -78,7 +78,9 @@ class Totals(Case):
     def test_totals_of_both_sides(self):
         for total in (',Quarter 1 total,50000,3000', ',,50000,3000', '30/06/2026,Total,50000,3000',
                       ',Income total,50000,\n,Spending total,,3000', ',Net total,47000,',
-                      'Total,,50000,3000\nSurplus/(deficit),,47000,', ',Year to date,50000,3000'):
+                      'Total,,50000,3000\nSurplus/(deficit),,47000,', ',Year to date,50000,3000',
+                      ',Year to date spend,,3000', ',Cumulative income,50000,', ',Spend to date,,3000',
+                      ',Cumulative costs to date,,3000', ',Spend YTD,,3000'):
             with self.subTest(total):
                 self.check_certain({'fund.csv': HEAD + BOOK + total + '\n'}, (0, 50000, 3000))
 
