@@ -99,25 +99,15 @@ find_duty_of_meeting (SafeguardLink *self)
              : NULL;
 }
 
-/* Whether the record already has @duty as done on @day. Its own entry can be up to @days_later. */
 static gboolean
-is_recorded (SafeguardLinkedRecord *partnership,
-             const char *duty,
-             SafeguardDayNumber day,
-             guint days_later)
+is_done_on (SafeguardLinkedRecord *partnership, const char *duty, SafeguardDayNumber day)
 {
   g_autoptr (GPtrArray) done
       = safeguard_linked_record_list_about (partnership, SAFEGUARD_EVENT_DUTY_DONE, duty);
 
   for (guint i = 0; i < done->len; i++)
-    {
-      SafeguardDayNumber entered = safeguard_event_get_day_number (done->pdata[i]);
-
-      if (entered == day
-          || (entered > day && entered <= day + days_later
-              && !safeguard_event_id_is_copy (safeguard_event_get_id (done->pdata[i]))))
-        return TRUE;
-    }
+    if (safeguard_event_get_day_number (done->pdata[i]) == day)
+      return TRUE;
 
   return FALSE;
 }
@@ -153,8 +143,7 @@ safeguard_link_offer_duty (SafeguardLink *self,
   SafeguardOffer *offer = safeguard_link_offer (self, entry, SAFEGUARD_EVENT_DUTY_DONE, offers);
 
   safeguard_json_add_text (offer->json, "duty", duty);
-  offer->is_redundant = is_recorded (
-      self->target, duty, day, kind == &safeguard_kind_meeting ? SAFEGUARD_SAME_MEETING_DAYS : 0);
+  offer->is_redundant = is_done_on (self->target, duty, day);
 }
 
 /* --- meetings that have no record */
@@ -227,7 +216,7 @@ safeguard_partnership_add_held_meetings (SafeguardAreaRecord *record,
       const SafeguardBody *body = find_body (policy, held->group);
 
       if (follows_meetings (partnership, body)
-          && !is_recorded (partnership, body->meets[0], held->day, SAFEGUARD_SAME_MEETING_DAYS)
+          && !is_done_on (partnership, body->meets[0], held->day)
           && can_record_duty (partnership, body->meets[0], held->day)
           && !add_done (record, (Done){body->meets[0], held->day}, error))
         return FALSE;

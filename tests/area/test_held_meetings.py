@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """A group's meetings count once, in a list, the year and the partnership's record."""
+import itertools
 import pathlib
 import tempfile
 import unittest
@@ -75,12 +76,22 @@ class AgreedDates(unittest.TestCase):
 
     def test_a_meeting_that_was_brought_forward_can_be_recorded(self):
         area = AREAS['quarterly']
-        for is_saved in False, True:
+        for is_saved, entered in itertools.product((False, True), ('2025-04-22', '2025-04-24')):
             record, meeting = partnership(area, '2025-04-02', '2025-05-13'), meet(area, '2025-04-22')
             if is_saved:
                 record.update_from(meeting)
-            record.add('duty-done', at='2025-04-22', duty=DUTY)
-            self.assertEqual(overdue(area, [record, meeting], '2025-06-01'), [], is_saved)
+            record.add('duty-done', at=entered, duty=DUTY)
+            self.assertEqual(overdue(area, [record, meeting], '2025-06-01'), [], (is_saved, entered))
+
+    def test_an_entry_on_a_date_that_was_agreed_after_a_meeting_is_for_the_next_one(self):
+        for meets, area in AREAS.items():
+            for due, entered, expected in (('2025-05-13', '2025-05-13', []),
+                                           ('2025-06-20', '2025-05-06', ['2025-06-20']),
+                                           ('2025-06-20', '2025-05-09', ['2025-06-20'])):
+                record = partnership(area, '2025-05-08', due)
+                record.add('duty-done', at=entered, duty=DUTY)
+                records = [record, meet(area, '2025-05-06')]
+                self.assertEqual(overdue(area, records, '2025-06-25'), expected, (meets, entered))
 
     def test_only_a_meeting_that_the_group_held_counts(self):
         area = AREAS[None]
@@ -144,6 +155,19 @@ class Year(unittest.TestCase):
         record.add('duty-done', at='2025-04-02', duty=DUTY)
         self.assertIn('2026-03-31',
                       [due for due, _ in year_rows(area, [record, meet(area, '2025-04-01')], '2026-05-01')])
+
+    def test_a_late_entry_counts_in_the_period_of_its_meeting(self):
+        for meets, first, held, entered, on, expected in (
+                ('twice a year', '2025-06-03', '2026-03-27', '2026-04-03', '2026-04-10', []),
+                ('quarterly', None, '2025-06-27', '2025-07-03', '2025-10-05', ['2025-09-30'])):
+            for is_saved in False, True:
+                area = AREAS[meets]
+                record, meeting = partnership(area), meet(area, held)
+                for day in filter(None, (first, entered)):
+                    record.add('duty-done', at=day, duty=DUTY)
+                if is_saved:
+                    record.update_from(meeting)
+                self.assertEqual(overdue(area, [record, meeting], on), expected, (meets, is_saved))
 
     def test_the_report_keeps_its_due_date(self):
         area = AREAS[None]

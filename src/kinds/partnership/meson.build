@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 safeguard_sources += files(
+  'safeguard-held-meetings.c',
   'safeguard-kind-partnership.c',
   'safeguard-partnership-duties.c',
   'safeguard-partnership-new-dates.c',

@@ -7,6 +7,7 @@
 #include "safeguard-duties-ruling-private.h"
 #include "safeguard-new-date-private.h"
 #include "safeguard-policy-processes-private.h"
+#include "safeguard-held-meetings-private.h"
 
 static gboolean
 recurs (const SafeguardTimescaleRule *rule)
@@ -67,6 +68,13 @@ use_new_date (SafeguardPlan *plan, SafeguardChecklistItem *item, const Safeguard
   /* A duty that was waiting only for a date, such as a meeting, now has one. */
   if (parts.state == SAFEGUARD_ITEM_STATE_LATER && parts.due == 0)
     parts.state = SAFEGUARD_ITEM_STATE_DUE;
+  /* An agreed date is missed even if the duty has already been done in this period. */
+  if (parts.state == SAFEGUARD_ITEM_STATE_LATER && date->clock != NULL
+      && safeguard_clock_is_overdue (date->clock))
+    {
+      parts.state = SAFEGUARD_ITEM_STATE_OVERDUE;
+      parts.is_forecast = FALSE;
+    }
   if (safeguard_new_date_apply (date, &parts))
     safeguard_checklist_item_set_parts (item, &parts);
   safeguard_new_date_summarise (date, plan, item);
@@ -81,12 +89,13 @@ list_held_elsewhere (SafeguardResult *result, const char *id)
   const GPtrArray *events = safeguard_history_get_events (result->context.history);
   gboolean is_meeting = safeguard_policy_is_meeting (result->context.policy, id);
   g_autoptr (GHashTable) own = g_hash_table_new (NULL, NULL);
+  g_autoptr (GHashTable) held = is_meeting ? safeguard_held_meetings_new (&result->context) : NULL;
   GHashTable *days = g_hash_table_new (NULL, NULL);
 
   for (guint i = 0; is_meeting && i < events->len; i++)
     {
       SafeguardEvent *event = events->pdata[i];
-      gpointer day = GUINT_TO_POINTER (safeguard_event_get_day_number (event));
+      gpointer day = GUINT_TO_POINTER (safeguard_held_meetings_find_day (held, event));
 
       if (g_strcmp0 (safeguard_event_peek_particular (event, "duty"), id) != 0)
         continue;
