@@ -12,6 +12,8 @@ cli_env = environment({
 many_questions = ['as_printed', 'overlays', 'documents', 'conformance', 'large', 'news', 'policies', 'screens', 'search', 'who']
 # These try every kind of bad file or argument.
 sweeps = ['extracts', 'fund_files', 'own_rules', 'refusals', 'replacing']
+# These repeat a check for many councils, cases or encodings, and CI runs them.
+repeated = ['first_days', 'model', 'reading', 'routes']
 foreach name : ['adoption', 'answers', 'areas_held', 'as_printed', 'assurance', 'authors', 'beside', 'check', 'circumstances', 'confirming_notes', 'conformance', 'contact', 'danger', 'dates', 'delayed', 'diary', 'dispute_notes', 'documents', 'duty_sources', 'extracts', 'first_days', 'fund', 'fund_budget', 'fund_files', 'model_fund', 'gaps', 'governance', 'indicator_table', 'installed', 'journey', 'journey_notes', 'keeping_records',
   'lapsed', 'large', 'law', 'levels', 'model', 'model_governance', 'model_questions', 'near_names', 'news', 'next_command', 'note_requests', 'overlays', 'owed', 'own_rules', 'partnerships', 'pinned', 'place_search', 'places', 'planner', 'policies', 'proceedings', 'progress', 'questions', 'read_back', 'reading', 'refusals', 'replacing', 'routes', 'safe_advice', 'said_in_packs', 'screens', 'search', 'serve', 'short_packs', 'shown', 'signed', 'spellings', 'stored_records', 'suggested_dates', 'summaries', 'terminal', 'to_check', 'tonight', 'usage', 'what_was_done', 'who', 'written']
   test('cli-' + name, python,
@@ -19,7 +21,7 @@ foreach name : ['adoption', 'answers', 'areas_held', 'as_printed', 'assurance', 
     depends: safeguard_cli,
     env: cli_env,
     suite: ['cli', name in many_questions ? 'many-questions' : [], name in many_questions + sweeps ? ['extended', 'sweeps'] : [],
-      subjects_of.get('cli-' + name, [])],
+      name in repeated ? 'extended' : [], subjects_of.get('cli-' + name, [])],
     timeout: 300,
     # The longest begin first, so that none runs alone at the end.
     priority: many_questions.contains(name) ? 10 : 0,
