@@ -142,46 +142,6 @@ skip_word (const char *at)
   return at;
 }
 
-/* Whether the quotation mark at @at may start speech inside a value. It may if it differs from the
- * first mark in @text, or if it follows an odd number of the same marks. */
-static gboolean
-may_start_speech (const char *text, const char *at)
-{
-  gboolean is_inside = FALSE;
-
-  for (const char *c = text; c < at; c += *c == '\\' ? 2 : 1)
-    is_inside ^= *c == *at;
-
-  return is_inside || text[strcspn (text, "\"'")] != *at;
-}
-
-/* The end of the key that starts at @at in @text, or NULL if there is no key. Text that is cut off
- * could describe danger, so it is a key only if it is one word, outside any list or value. */
-static const char *
-skip_key (const char *text, const char *at, gboolean is_in_list)
-{
-  gboolean is_quoted = *at == '"' || *at == '\'';
-  const char *end
-      = is_quoted ? at + 1 + strcspn (at + 1, *at == '"' ? "\"{}[]," : "'{}[],") : skip_word (at);
-  gboolean is_quoted_word = is_quoted && skip_word (at + 1) == end;
-
-  end = skip_spaces (end + (is_quoted && *end == *at));
-  if (*end == ':')
-    return end + 1;
-
-  return *end == '\0' && is_quoted_word && !is_in_list && !may_start_speech (text, at) ? end : NULL;
-}
-
-/* The end of one word in quotation marks and its colon, or NULL. It is a key even if the comma
- * before it is missing. */
-static const char *
-skip_quoted_word_key (const char *at)
-{
-  const char *end = *at == '"' ? skip_word (at + 1) : at;
-
-  return end > at + 1 && end[0] == '"' && end[1] == ':' ? end + 2 : NULL;
-}
-
 /* Skips a value with no quotation marks, such as "false". */
 static const char *
 skip_literal (const char *at)
@@ -189,6 +149,75 @@ skip_literal (const char *at)
   const char *end = skip_spaces (skip_word (skip_spaces (at)));
 
   return *end == ',' || *end == '}' || *end == '\0' ? end : at;
+}
+
+/* How far a text's quotation marks can be trusted. */
+typedef struct
+{
+  char mark;         /* the kind that comes first */
+  const char *stray; /* the first one that cannot end a key or a value, or the end of the text */
+} Quoting;
+
+static Quoting
+read_quoting (const char *text)
+{
+  Quoting quoting = {text[strcspn (text, "\"'")], text};
+  gboolean is_inside = FALSE;
+
+  for (const char *at = text; *at != '\0'; quoting.stray = ++at)
+    if (*at == '\\' && at[1] != '\0')
+      at++;
+    else if (*at == quoting.mark)
+      {
+        if (is_inside && strchr (":,}]", *skip_spaces (at + 1)) == NULL)
+          break;
+        is_inside = !is_inside;
+      }
+
+  return quoting;
+}
+
+/* Whether the quoted words at @at may be speech inside a value, which could describe danger. They
+ * are not if @rest, which comes after them, is a colon and a value. */
+static gboolean
+may_be_speech (const Quoting *quoting, const char *at, const char *rest)
+{
+  const char *value = skip_spaces (rest + (*rest == ':'));
+  gboolean has_value
+      = *value != '\0' && (strchr ("\"'[{", *value) != NULL || skip_literal (value) > value);
+
+  return !has_value && (at >= quoting->stray || *at != quoting->mark);
+}
+
+/* The end of the key that starts at @at, or NULL if there is no key. Text that is cut off is a key
+ * only if it is one word, outside any list or value. */
+static const char *
+skip_key (const Quoting *quoting, const char *at, gboolean is_in_list)
+{
+  gboolean is_quoted = *at == '"' || *at == '\'';
+  const char *end
+      = is_quoted ? at + 1 + strcspn (at + 1, *at == '"' ? "\"{}[]," : "'{}[],") : skip_word (at);
+  gboolean is_quoted_word = is_quoted && skip_word (at + 1) == end;
+
+  end = skip_spaces (end + (is_quoted && *end == *at));
+
+  gboolean is_cut_off_word = *end == '\0' && is_quoted_word && !is_in_list;
+
+  if ((*end != ':' && !is_cut_off_word) || (is_quoted && may_be_speech (quoting, at, end)))
+    return NULL;
+
+  return end + (*end == ':');
+}
+
+/* The end of one word in quotation marks and its colon, or NULL. It is a key even if the comma
+ * before it is missing. */
+static const char *
+skip_quoted_word_key (const Quoting *quoting, const char *at)
+{
+  const char *end = *at == '"' ? skip_word (at + 1) : at;
+  gboolean looks_like_key = end > at + 1 && end[0] == '"' && end[1] == ':';
+
+  return looks_like_key && !may_be_speech (quoting, at, end + 1) ? end + 2 : NULL;
 }
 
 static void
@@ -200,8 +229,8 @@ end_line (GString *values)
     g_string_append_c (values, '\n');
 }
 
-/* A stray quotation mark would turn the rest of the text inside out, so this does not pair them. It
- * knows a key only by the marks around it. */
+/* A stray quotation mark would turn the rest of the text inside out, so this knows a key by the
+ * marks around it. */
 char *
 safeguard_unparsed_dup_values (const char *text)
 {
@@ -212,9 +241,12 @@ safeguard_unparsed_dup_values (const char *text)
   /* Some programs encode their JSON twice. */
   if (json[0] == '"' && (json[1] == '{' || json[1] == '['))
     safeguard_unparsed_unescape (json);
+
+  const Quoting quoting = read_quoting (json);
+
   for (const char *at = json; *at != '\0';)
     {
-      const char *after_word_key = skip_quoted_word_key (at);
+      const char *after_word_key = skip_quoted_word_key (&quoting, at);
 
       if (after_word_key != NULL)
         {
@@ -231,7 +263,7 @@ safeguard_unparsed_dup_values (const char *text)
       const char *next = mark == '{' || mark == ',' ? skip_spaces (at) : NULL;
       /* In a sentence, a comma can come before a word and a colon. */
       gboolean may_be_key = next != NULL && (mark == '{' || *next == '"' || *next == '\'');
-      const char *after_key = may_be_key ? skip_key (json, next, is_in_list) : NULL;
+      const char *after_key = may_be_key ? skip_key (&quoting, next, is_in_list) : NULL;
 
       if (after_key != NULL)
         at = skip_literal (after_key);
