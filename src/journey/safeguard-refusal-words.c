@@ -32,14 +32,19 @@ is_listed (const char *list, const char *word)
   return has_word (safeguard_node_get (get_refusals (), list), word);
 }
 
-/* Whether @words start with a refusal, such as "declined" or "turned down", but not "turned up". */
-static gboolean
-starts_with_refusal (char **words)
+/* The word that makes the first of @words a refusal, or NULL. It is "declined" itself, or "down" in
+ * "turned it down". */
+static const char *
+find_refusal (char **words)
 {
   const SafeguardNode *endings
       = safeguard_node_get (safeguard_node_get (get_refusals (), "phrases"), words[0]);
 
-  return endings != NULL ? has_word (endings, words[1]) : is_listed ("refused", words[0]);
+  for (char **word = words + 1; *word != NULL; word++)
+    if (has_word (endings, *word))
+      return *word;
+
+  return is_listed ("refused", words[0]) ? words[0] : NULL;
 }
 
 /* (transfer full) */
@@ -63,9 +68,11 @@ safeguard_refusal_read (const char *name)
   for (char **word = words; *word != NULL; word++)
     {
       gboolean is_negative = is_listed ("negatives", *word);
-      gboolean refuses = starts_with_refusal (word);
+      const char *refusal = find_refusal (word);
+      gboolean refuses = refusal != NULL;
       gboolean accepts = is_listed ("accepted", *word);
-      gboolean is_about_referral = is_listed ("referral", *word);
+      gboolean is_about_referral
+          = is_listed ("referral", *word) || (names_referral && is_listed ("continues", *word));
       gboolean is_last_word = word[1] == NULL;
       /* "Not refused" says that it was accepted. */
       gboolean says_refused
@@ -74,7 +81,7 @@ safeguard_refusal_read (const char *name)
                              || is_listed ("ignored", *word);
 
       is_refused |= says_refused;
-      is_clear |= says_refused && !is_listed ("vague", *word);
+      is_clear |= says_refused && !is_listed ("vague", refuses ? refusal : *word);
       has_more_words |= !is_expected;
       follows_negative |= is_negative;
       names_referral |= is_about_referral;

@@ -41,7 +41,9 @@ class Referrals(unittest.TestCase):
                      'threshold-not-met', 'social-care-said-no', 'referral-returned', 'declined', 'turned-down',
                      'not-accepted', 'nfa', 'child-protection-referral-declined', 'child-in-need-referral-rejected',
                      'social-worker-declined-referral', 'front-door-declined', 'front-door-said-no', 'knocked-back',
-                     'returned-by-social-care', 'below-threshold'):
+                     'returned-by-social-care', 'below-threshold', 'social-care-turned-it-down',
+                     'mash-turned-referral-down', 'referral-turned-back', 'referral-turned-away',
+                     'referral-not-opened'):
             offers = list_offers(self.record, name)
             self.assertEqual(offers[0], REFUSED, name)
             self.assertNotIn(ACCEPTED, offers, name)
@@ -80,7 +82,8 @@ class Referrals(unittest.TestCase):
     def test_words_that_may_mean_something_else_do_not_close_the_referral(self):
         for name in ('returned', 'turned-up', 'failed', 'assessment-refused', 'referral-not-yet-accepted',
                      'door-not-opened', 'child-returned-to-social-care', 'referral-still-not-accepted',
-                     'referral-failed-to-send'):
+                     'referral-failed-to-send', 'care-refused', 'refused-care', 'turned-away', 'front-door-not-opened',
+                     'social-worker-turned-away', 'social-worker-refused-entry'):
             offers = list_offers(self.record, name)
             self.assertNotEqual(offers[0], REFUSED, name)
             self.assertNotIn(ACCEPTED, offers, name)

@@ -204,18 +204,20 @@ refusals:
   refused: [decline, declined, declines, refuse, refused, refuses, refusal, reject, rejected, rejects, rejection, denied, dismissed,
             bounced, returned, screened, below, unaccepted, unsuccessful, unmet, ineligible, inappropriate, failed, nfa]
   # These can be about something else, such as a missing child, unless the rest of the name is only about a referral.
-  vague: [returned, below, failed, unmet, inappropriate]
+  vague: [returned, below, failed, unmet, inappropriate, away, opened]
   # Each of these is a refusal only before one of its words.
-  phrases: {turned: [down, away], knocked: [back]}
+  phrases: {turned: [down, away, back], knocked: [back]}
   # One of these means a refusal before a word in `accepted`, or at the end of the name.
   negatives: ["no", not, never, non, didnt, doesnt, wont, "didn't", "doesn't", "won't"]
   accepted: [accept, accepted, acceptance, agreed, approved, met, meet, reached, take, taken, progressed, progressing, proceeding,
              opened, eligible, successful, further, action, assessment]
   referral: [referral, referrals, refferal, referal, refer, referred, marf, mash, threshold, thresholds, social, csc, front, nfa]
-  # Someone other than children's social care refused, or it has not answered yet.
+  # These are about a referral only after one of those words.
+  continues: [care]
+  # Someone other than children's social care refused, something else was refused, or there is no answer yet.
   others: [onward, camhs, mental, health, housing, early, marac, prevent, channel, adult, parent, parents, mother, father, family,
-           consent, chase, challenge, yet, still]
-  ignored: [a, an, the, was, is, by, case, care, down, away, back, out, "on"]
+           consent, entry, access, visit, chase, challenge, yet, still]
+  ignored: [a, an, the, was, is, by, case, it, down, away, back, out, "on"]
 
 # `needs` is the kind of data without which nobody can tell whether the timescale was met.
 timescales:
