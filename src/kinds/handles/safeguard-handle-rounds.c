@@ -36,20 +36,32 @@ safeguard_handle_is_round (const SafeguardHandleCheck *self,
   return FALSE;
 }
 
-gboolean
-safeguard_handle_is_replaced (const SafeguardHandleCheck *self, const SafeguardClock *clock)
+/* Whether an event of one of @types came after the start of @clock, and before @day. */
+static gboolean
+has_later_event (const SafeguardHandleCheck *self,
+                 const SafeguardClock *clock,
+                 const SafeguardNode *types,
+                 SafeguardDayNumber day)
 {
   const GPtrArray *events = safeguard_history_get_events (self->result->context.history);
 
-  SAFEGUARD_NODE_FOREACH (type, find_rule (clock))
+  SAFEGUARD_NODE_FOREACH (type, types)
     for (guint i = 0; i < events->len; i++)
-      if (safeguard_event_is_of_type (events->pdata[i], type->text)
-          && safeguard_moment_compare (safeguard_event_peek_moment (events->pdata[i]),
-                                       &clock->started)
-                 > 0)
-        return TRUE;
+      {
+        const SafeguardMoment *when = safeguard_event_peek_moment (events->pdata[i]);
+
+        if (safeguard_event_is_of_type (events->pdata[i], type->text)
+            && safeguard_moment_compare (when, &clock->started) > 0 && when->day < day)
+          return TRUE;
+      }
 
   return FALSE;
+}
+
+gboolean
+safeguard_handle_is_replaced (const SafeguardHandleCheck *self, const SafeguardClock *clock)
+{
+  return has_later_event (self, clock, find_rule (clock), G_MAXINT);
 }
 
 /* The record's rounds of one of the handle's clocks. Each may be NULL. */
@@ -64,7 +76,9 @@ static Rounds
 find_rounds (const SafeguardHandleCheck *self, const SafeguardClock *own)
 {
   const GPtrArray *items = safeguard_result_peek_plan (self->result)->items;
-  Rounds found = {NULL, NULL, FALSE};
+  const SafeguardNode *starts
+      = safeguard_node_get (safeguard_handle_defaults_get ("next-round"), own->rule->id);
+  Rounds found = {.has_later_start = has_later_event (self, own, starts, own->dates.met.day)};
 
   for (guint i = 0; i < items->len; i++)
     {

@@ -15,6 +15,8 @@ rounds:
   return-home-interview: [return-home-interview-declined]
   police-protection: [emergency-protection-order-made]
   fgm-report: []
+# These show that there is another round, even if nobody recorded the event that starts its timescale.
+next-round: {return-home-interview: [went-missing]}
 
 # These replace notices in england-casework.yaml that ask for an event which the handle rejects.
 notices:
