@@ -93,6 +93,37 @@ class AgreedDates(unittest.TestCase):
                 records = [record, meet(area, '2025-05-06')]
                 self.assertEqual(overdue(area, records, '2025-06-25'), expected, (meets, entered))
 
+    def test_an_entry_for_a_meeting_keeps_the_date_that_was_agreed_at_or_after_it(self):
+        for meets, area in AREAS.items():
+            for agreed_on, step, entered in (
+                    *itertools.product(['2025-05-06'], (DUTY, DUTY + '/1'), ('2025-05-06', '2025-05-09')),
+                    ('2025-05-08', DUTY + '/1', '2025-05-09')):
+                with self.subTest((meets, agreed_on, step, entered)):
+                    record = partnership(area, agreed_on, '2025-06-20', step)
+                    record.add('duty-done', at=entered, duty=DUTY)
+                    records = [record, meet(area, '2025-05-06')]
+                    self.assertEqual(overdue(area, records, '2025-06-25'), ['2025-06-20'])
+                    self.assertEqual(overdue(area, [*records, meet(area, '2025-06-20')], '2025-06-25'), [])
+                    record.add('duty-done', at='2025-06-20', duty=DUTY)
+                    self.assertEqual(overdue(area, records, '2025-06-25'), [])
+
+    def test_the_next_date_can_be_agreed_at_a_meeting_that_has_no_record(self):
+        for (meets, area), is_agreed_first in itertools.product(AREAS.items(), (False, True)):
+            record = partnership(area, '2025-05-06' if is_agreed_first else None, '2025-06-20')
+            entry = record.add('duty-done', at='2025-05-06', duty=DUTY)
+            if not is_agreed_first:
+                record.add('redated', at='2025-05-06', step=DUTY, due='2025-06-20', reason='Agreed by the partners')
+            self.assertEqual(overdue(area, [record], '2025-06-25'), ['2025-06-20'], meets)
+            record.retract(entry, 'It was cancelled')
+            self.assertEqual(overdue(area, [record], '2025-06-25'), ['2025-06-20'], meets)
+
+    def test_a_date_that_was_moved_again_does_not_take_the_entry(self):
+        for meets, area in AREAS.items():
+            record = partnership(area, '2025-05-07', '2025-05-13')
+            record.add('redated', at='2025-05-09', step=DUTY, due='2025-06-20', reason='The chair is away')
+            record.add('duty-done', at='2025-05-14', duty=DUTY)
+            self.assertEqual(overdue(area, [record, meet(area, '2025-05-06')], '2025-06-25'), ['2025-06-20'], meets)
+
     def test_only_a_meeting_that_the_group_held_counts(self):
         area = AREAS[None]
         planned, cancelled = area.create('meeting', 'M1'), area.create('meeting', 'M2')

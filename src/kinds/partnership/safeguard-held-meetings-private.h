@@ -7,3 +7,6 @@
 GHashTable *safeguard_held_meetings_new (const SafeguardContext *context);
 /* The date of the meeting in @self that @event records, or otherwise the event's own date. */
 SafeguardDayNumber safeguard_held_meetings_find_day (GHashTable *self, SafeguardEvent *event);
+/* The date of the last entry that agreed a date for @duty, or 0. */
+SafeguardDayNumber safeguard_held_meetings_find_last_agreement (const SafeguardContext *context,
+                                                                const char *duty);

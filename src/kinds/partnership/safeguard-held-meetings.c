@@ -26,21 +26,58 @@ get_last_day (GHashTable *self, const char *duty, SafeguardDayNumber held)
   return GPOINTER_TO_UINT (g_hash_table_lookup (self, key));
 }
 
+/* The duty that @event gives a date, or NULL. (transfer full) */
+static char *
+dup_redated_duty (SafeguardEvent *event)
+{
+  const char *step = safeguard_event_is_of_type (event, SAFEGUARD_EVENT_REDATED)
+                         ? safeguard_event_peek_particular (event, SAFEGUARD_FIELD_STEP)
+                         : NULL;
+
+  return step != NULL ? g_strndup (step, strcspn (step, "/")) : NULL;
+}
+
+SafeguardDayNumber
+safeguard_held_meetings_find_last_agreement (const SafeguardContext *context, const char *duty)
+{
+  const GPtrArray *events = safeguard_history_get_events (context->history);
+  SafeguardDayNumber last = 0;
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      g_autofree char *moved = dup_redated_duty (events->pdata[i]);
+
+      if (g_strcmp0 (moved, duty) == 0)
+        last = MAX (last, safeguard_event_get_day_number (events->pdata[i]));
+    }
+
+  return last;
+}
+
 /* A date that is agreed at or after a meeting is for the next one, and so is an entry from then. */
 static void
-stop_at_agreed_date (GHashTable *self, SafeguardEvent *redated)
+stop_at_agreed_dates (GHashTable *self, SafeguardHistory *history)
 {
-  const char *step = safeguard_event_peek_particular (redated, SAFEGUARD_FIELD_STEP);
-  SafeguardDayNumber agreed_on = safeguard_event_get_day_number (redated), due;
+  g_autoptr (GPtrArray) events = safeguard_history_sort_events (history);
+  /* For each duty, the date of the agreement after the one that is being read. */
+  g_autoptr (GHashTable) next = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
 
-  if (step == NULL || !safeguard_event_read_day (redated, "due", &due, NULL))
-    return;
+  for (guint i = events->len; i-- > 0;)
+    {
+      g_autofree char *duty = dup_redated_duty (events->pdata[i]);
+      SafeguardDayNumber agreed_on = safeguard_event_get_day_number (events->pdata[i]), due;
 
-  g_autofree char *duty = g_strndup (step, strcspn (step, "/"));
+      if (duty == NULL || !safeguard_event_read_day (events->pdata[i], "due", &due, NULL))
+        continue;
 
-  for (guint gap = 1; gap <= SAFEGUARD_SAME_MEETING_DAYS; gap++)
-    if (due - gap <= agreed_on && get_last_day (self, duty, due - gap) >= due)
-      g_hash_table_insert (self, make_key (duty, due - gap), GUINT_TO_POINTER (due - 1));
+      SafeguardDayNumber moved_on = GPOINTER_TO_UINT (g_hash_table_lookup (next, duty));
+      gboolean was_replaced = moved_on != 0 && moved_on < due;
+
+      for (guint gap = 1; !was_replaced && gap <= SAFEGUARD_SAME_MEETING_DAYS; gap++)
+        if (due - gap <= agreed_on && get_last_day (self, duty, due - gap) >= due)
+          g_hash_table_insert (self, make_key (duty, due - gap), GUINT_TO_POINTER (due - 1));
+      g_hash_table_insert (next, g_steal_pointer (&duty), GUINT_TO_POINTER (agreed_on));
+    }
 }
 
 GHashTable *
@@ -60,9 +97,8 @@ safeguard_held_meetings_new (const SafeguardContext *context)
         g_hash_table_insert (self, make_key (duty, day),
                              GUINT_TO_POINTER (day + SAFEGUARD_SAME_MEETING_DAYS));
     }
-  for (guint i = 0; g_hash_table_size (self) > 0 && i < events->len; i++)
-    if (safeguard_event_is_of_type (events->pdata[i], SAFEGUARD_EVENT_REDATED))
-      stop_at_agreed_date (self, events->pdata[i]);
+  if (g_hash_table_size (self) > 0)
+    stop_at_agreed_dates (self, context->history);
 
   return self;
 }

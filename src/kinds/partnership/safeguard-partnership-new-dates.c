@@ -80,31 +80,39 @@ use_new_date (SafeguardPlan *plan, SafeguardChecklistItem *item, const Safeguard
   safeguard_new_date_summarise (date, plan, item);
 }
 
-/* --- meetings that other records show as held */
+/* --- meetings that may not be the agreed one */
 
-/* The set of dates on which only they show that the group with the duty @id met. (transfer full) */
+/* The dates of the meetings for the duty @id that need not be the agreed one. They are those that
+ * other records show, unless this record has its own entry for one since the last agreement. A
+ * meeting on the date of that agreement is always among them. (transfer full) */
 static GHashTable *
-list_held_elsewhere (SafeguardResult *result, const char *id)
+list_other_meetings (SafeguardResult *result, const char *id)
 {
-  const GPtrArray *events = safeguard_history_get_events (result->context.history);
-  gboolean is_meeting = safeguard_policy_is_meeting (result->context.policy, id);
-  g_autoptr (GHashTable) own = g_hash_table_new (NULL, NULL);
-  g_autoptr (GHashTable) held = is_meeting ? safeguard_held_meetings_new (&result->context) : NULL;
   GHashTable *days = g_hash_table_new (NULL, NULL);
 
-  for (guint i = 0; is_meeting && i < events->len; i++)
+  if (!safeguard_policy_is_meeting (result->context.policy, id))
+    return days;
+
+  const GPtrArray *events = safeguard_history_get_events (result->context.history);
+  SafeguardDayNumber agreed_on = safeguard_held_meetings_find_last_agreement (&result->context, id);
+  g_autoptr (GHashTable) own = g_hash_table_new (NULL, NULL);
+  g_autoptr (GHashTable) held = safeguard_held_meetings_new (&result->context);
+
+  for (guint i = 0; i < events->len; i++)
     {
       SafeguardEvent *event = events->pdata[i];
-      gpointer day = GUINT_TO_POINTER (safeguard_held_meetings_find_day (held, event));
 
       if (g_strcmp0 (safeguard_event_peek_particular (event, "duty"), id) != 0)
         continue;
-      if (!safeguard_event_id_is_copy (safeguard_event_get_id (event)))
-        g_hash_table_add (own, day);
-      if (g_hash_table_contains (own, day))
-        g_hash_table_remove (days, day);
-      else
-        g_hash_table_add (days, day);
+
+      SafeguardDayNumber day = safeguard_held_meetings_find_day (held, event);
+
+      if (safeguard_event_id_is_copy (safeguard_event_get_id (event)) || day == agreed_on)
+        g_hash_table_add (days, GUINT_TO_POINTER (day));
+      else if (day > agreed_on)
+        g_hash_table_add (own, GUINT_TO_POINTER (day));
+      if (g_hash_table_contains (own, GUINT_TO_POINTER (day)))
+        g_hash_table_remove (days, GUINT_TO_POINTER (day));
     }
 
   return days;
@@ -210,7 +218,7 @@ safeguard_duties_use_new_dates (SafeguardPlan *plan)
       if (!safeguard_item_parts_is_open (item) && item->state != SAFEGUARD_ITEM_STATE_LATER)
         continue;
 
-      g_autoptr (GHashTable) held = list_held_elsewhere (plan->result, item->subject);
+      g_autoptr (GHashTable) held = list_other_meetings (plan->result, item->subject);
 
       if (g_hash_table_size (held) == 0)
         use_new_date (plan, plan->items->pdata[i], &round);
