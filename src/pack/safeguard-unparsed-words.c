@@ -177,14 +177,30 @@ read_quoting (const char *text)
   return quoting;
 }
 
+/* Whether @at starts a value in JSON or Python, and not more of a sentence. */
+static gboolean
+starts_value (const char *at)
+{
+  static const char *const literals[] = {"true", "false", "null", "none"};
+  const char *end = skip_word (at);
+  gboolean is_literal = end > at && at + strspn (at, "0123456789.-") == end;
+
+  for (guint i = 0; i < G_N_ELEMENTS (literals); i++)
+    is_literal |= at + strlen (literals[i]) == end
+                  && g_ascii_strncasecmp (at, literals[i], strlen (literals[i])) == 0;
+
+  if (is_literal)
+    return strchr (",}\"'", *skip_spaces (end)) != NULL;
+
+  return *at != '\0' && strchr ("\"'[{", *at) != NULL;
+}
+
 /* Whether the quoted words at @at may be speech inside a value, which could describe danger. They
  * are not if @rest, which comes after them, is a colon and a value. */
 static gboolean
 may_be_speech (const Quoting *quoting, const char *at, const char *rest)
 {
-  const char *value = skip_spaces (rest + (*rest == ':'));
-  gboolean has_value
-      = *value != '\0' && (strchr ("\"'[{", *value) != NULL || skip_literal (value) > value);
+  gboolean has_value = starts_value (skip_spaces (rest + (*rest == ':')));
 
   return !has_value && (at >= quoting->stray || *at != quoting->mark);
 }

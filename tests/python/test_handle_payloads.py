@@ -42,11 +42,15 @@ WITH_DANGER = [f'{{"reason": "{DANGER}', f'[{{"reason": "{DANGER}"}}]', DANGER, 
                "{'reason': 'mum's friend said 'help', 'unconscious", '{"reason": "she said "help, "not-breathing',
                '{"reason": "she said "help", "baby not breathing": please come',
                '{"reason": "she said "help", "unconscious": please come',
+               '{"reason": "she said "help", "baby not breathing": please, come now',
+               '{"reason": "she said "help", "baby not breathing": hurry',
+               '{"reason": "she said "help", "baby not breathing": 999 called',
                '{"reason": "she shouted, \'baby not breathing\': please come']
 WITHOUT_DANGER = ['{"child-died": false', '{"immediate-danger": false, "overdose": false, "child-died', '{"child-died"',
                   "{'not-breathing': False, 'te", '{"size": "5" tall", "child-died": false}', '[1]', '12',
                   json.dumps(json.dumps({'not-breathing': False, 'immediate-danger': False})),
                   '{"Child died": "No", "Not breathing": "No"', '{"a": "x" "not-breathing": false}',
+                  '{"a": "x"\n "not-breathing": false\n "overdose": false\n}',
                   '{"size": "5" tall", "Not breathing": "No"', '{"Not breathing": not known',
                   '{"reason": "The meeting was moved to Tuesd']
 
