@@ -40,9 +40,15 @@ find_refusal (char **words)
   const SafeguardNode *endings
       = safeguard_node_get (safeguard_node_get (get_refusals (), "phrases"), words[0]);
 
-  for (char **word = words + 1; *word != NULL; word++)
-    if (has_word (endings, *word))
-      return *word;
+  for (char **word = words + 1; endings != NULL && *word != NULL; word++)
+    {
+      gboolean may_name_referral = is_listed ("ignored", *word) || is_listed ("referral", *word);
+
+      if (has_word (endings, *word))
+        return *word;
+      if (!may_name_referral)
+        break;
+    }
 
   return is_listed ("refused", words[0]) ? words[0] : NULL;
 }

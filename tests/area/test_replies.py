@@ -83,7 +83,8 @@ class Referrals(unittest.TestCase):
         for name in ('returned', 'turned-up', 'failed', 'assessment-refused', 'referral-not-yet-accepted',
                      'door-not-opened', 'child-returned-to-social-care', 'referral-still-not-accepted',
                      'referral-failed-to-send', 'care-refused', 'refused-care', 'turned-away', 'front-door-not-opened',
-                     'social-worker-turned-away', 'social-worker-refused-entry'):
+                     'social-worker-turned-away', 'social-worker-refused-entry',
+                     'social-worker-knocked-and-will-call-back', 'referral-turned-out-to-be-down-to-error'):
             offers = list_offers(self.record, name)
             self.assertNotEqual(offers[0], REFUSED, name)
             self.assertNotIn(ACCEPTED, offers, name)
