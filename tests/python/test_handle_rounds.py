@@ -95,9 +95,10 @@ class RoundsTest(unittest.TestCase):
             self.assertEqual(read_day(result, 'return-home-interview')[1], state)
 
     def test_an_interview_after_a_forgotten_return_is_not_the_declined_one(self):
-        result = LEEDS.ask_concern({}, [(MISSING, 0), (BACK, 0), (DECLINED, 1), (MISSING, 20), (HELD, 22)], 40)
-        self.assertEqual(read_day(result, 'return-home-interview')[1], 'not-applicable')
-        self.assertEqual(count(result, 'clock-met-late'), 0)
+        for held in 20, 22:
+            result = LEEDS.ask_concern({}, [(MISSING, 0), (BACK, 0), (DECLINED, 1), (MISSING, 20), (HELD, held)], 40)
+            self.assertEqual(read_day(result, 'return-home-interview')[1], 'not-applicable')
+            self.assertEqual(count(result, 'clock-met-late'), 0)
 
     def test_a_round_that_was_held_late_did_not_end_undone(self):
         for later in [], [(MISSING, 20), (BACK, 21)]:

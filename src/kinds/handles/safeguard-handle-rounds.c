@@ -36,7 +36,7 @@ safeguard_handle_is_round (const SafeguardHandleCheck *self,
   return FALSE;
 }
 
-/* Whether an event of one of @types came after the start of @clock, and before @day. */
+/* Whether an event of one of @types came after the start of @clock, and by @day. */
 static gboolean
 has_later_event (const SafeguardHandleCheck *self,
                  const SafeguardClock *clock,
@@ -51,7 +51,7 @@ has_later_event (const SafeguardHandleCheck *self,
         const SafeguardMoment *when = safeguard_event_peek_moment (events->pdata[i]);
 
         if (safeguard_event_is_of_type (events->pdata[i], type->text)
-            && safeguard_moment_compare (when, &clock->started) > 0 && when->day < day)
+            && safeguard_moment_compare (when, &clock->started) > 0 && when->day <= day)
           return TRUE;
       }
 
