@@ -2,6 +2,7 @@
 /* Tells a partnership's record of the duties that a process or a meeting has done. */
 #include "safeguard-link-private.h"
 
+#include "safeguard-copy-id-private.h"
 #include "safeguard-document-write-private.h"
 #include "safeguard-history-index-private.h"
 #include "safeguard-kind-meeting-private.h"
@@ -99,14 +100,20 @@ find_duty_of_meeting (SafeguardLink *self)
              : NULL;
 }
 
+/* The record's own entry cannot stand in for a meeting, because it could be taken as a late entry
+ * for an earlier one. */
 static gboolean
-is_done_on (SafeguardLinkedRecord *partnership, const char *duty, SafeguardDayNumber day)
+is_done_on (SafeguardLinkedRecord *partnership,
+            const char *duty,
+            SafeguardDayNumber day,
+            gboolean is_meeting)
 {
   g_autoptr (GPtrArray) done
       = safeguard_linked_record_list_about (partnership, SAFEGUARD_EVENT_DUTY_DONE, duty);
 
   for (guint i = 0; i < done->len; i++)
-    if (safeguard_event_get_day_number (done->pdata[i]) == day)
+    if (safeguard_event_get_day_number (done->pdata[i]) == day
+        && (!is_meeting || safeguard_event_id_is_copy (safeguard_event_get_id (done->pdata[i]))))
       return TRUE;
 
   return FALSE;
@@ -143,7 +150,7 @@ safeguard_link_offer_duty (SafeguardLink *self,
   SafeguardOffer *offer = safeguard_link_offer (self, entry, SAFEGUARD_EVENT_DUTY_DONE, offers);
 
   safeguard_json_add_text (offer->json, "duty", duty);
-  offer->is_redundant = is_done_on (self->target, duty, day);
+  offer->is_redundant = is_done_on (self->target, duty, day, kind == &safeguard_kind_meeting);
 }
 
 /* --- meetings that have no record */
@@ -216,7 +223,7 @@ safeguard_partnership_add_held_meetings (SafeguardAreaRecord *record,
       const SafeguardBody *body = find_body (policy, held->group);
 
       if (follows_meetings (partnership, body)
-          && !is_done_on (partnership, body->meets[0], held->day)
+          && !is_done_on (partnership, body->meets[0], held->day, TRUE)
           && can_record_duty (partnership, body->meets[0], held->day)
           && !add_done (record, (Done){body->meets[0], held->day}, error))
         return FALSE;

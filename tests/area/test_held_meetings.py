@@ -124,6 +124,27 @@ class AgreedDates(unittest.TestCase):
             record.add('duty-done', at='2025-05-14', duty=DUTY)
             self.assertEqual(overdue(area, [record, meet(area, '2025-05-06')], '2025-06-25'), ['2025-06-20'], meets)
 
+    def test_the_last_agreement_counts_whichever_round_it_names(self):
+        for (meets, area), agreed_on, first, second in itertools.product(
+                AREAS.items(), ('2025-05-06', '2025-05-20'), (DUTY, DUTY + '/1'), (DUTY, DUTY + '/1', DUTY + '/2')):
+            with self.subTest((meets, agreed_on, first, second)):
+                record = partnership(area, '2025-05-06', '2025-06-20', first)
+                record.add('duty-done', at='2025-05-06', duty=DUTY)
+                record.add('redated', at=agreed_on, step=second, due='2025-06-27', reason='The chair is away')
+                for others in [], [meet(area, '2025-05-06')]:
+                    self.assertEqual(overdue(area, [record, *others], '2025-06-25'), [])
+                    self.assertEqual(overdue(area, [record, *others], '2025-06-29'), ['2025-06-27'])
+
+    def test_an_entry_on_the_day_of_a_meeting_is_not_for_an_earlier_one(self):
+        register = b'Group,Meeting date,Agency,Attended\nExecutive,20/05/2025,Police,Present\n'
+        for meets, area in AREAS.items():
+            record = partnership(area, '2025-05-06', '2025-05-27')
+            record.add('duty-done', at='2025-05-20', duty=DUTY)
+            first, second = meet(area, '2025-05-06'), meet(area, '2025-05-20')
+            for others in (first, second), (second, first):
+                self.assertEqual(overdue(area, [record, *others], '2025-06-01'), [], meets)
+            self.assertNotIn(('2025-05-27', 'Overdue'), year_rows(area, [record, first, register], '2025-06-01'))
+
     def test_only_a_meeting_that_the_group_held_counts(self):
         area = AREAS[None]
         planned, cancelled = area.create('meeting', 'M1'), area.create('meeting', 'M2')

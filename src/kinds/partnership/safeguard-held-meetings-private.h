@@ -7,6 +7,8 @@
 GHashTable *safeguard_held_meetings_new (const SafeguardContext *context);
 /* The date of the meeting in @self that @event records, or otherwise the event's own date. */
 SafeguardDayNumber safeguard_held_meetings_find_day (GHashTable *self, SafeguardEvent *event);
-/* The date of the last entry that agreed a date for @duty, or 0. */
-SafeguardDayNumber safeguard_held_meetings_find_last_agreement (const SafeguardContext *context,
-                                                                const char *duty);
+/* The set of days on which a date was agreed for @duty. Sets @last to the latest of them, or 0.
+ * (transfer full) */
+GHashTable *safeguard_held_meetings_list_agreements (const SafeguardContext *context,
+                                                     const char *duty,
+                                                     SafeguardDayNumber *last);

@@ -37,21 +37,27 @@ dup_redated_duty (SafeguardEvent *event)
   return step != NULL ? g_strndup (step, strcspn (step, "/")) : NULL;
 }
 
-SafeguardDayNumber
-safeguard_held_meetings_find_last_agreement (const SafeguardContext *context, const char *duty)
+GHashTable *
+safeguard_held_meetings_list_agreements (const SafeguardContext *context,
+                                         const char *duty,
+                                         SafeguardDayNumber *last)
 {
   const GPtrArray *events = safeguard_history_get_events (context->history);
-  SafeguardDayNumber last = 0;
+  GHashTable *days = g_hash_table_new (NULL, NULL);
 
+  *last = 0;
   for (guint i = 0; i < events->len; i++)
     {
       g_autofree char *moved = dup_redated_duty (events->pdata[i]);
+      SafeguardDayNumber day = safeguard_event_get_day_number (events->pdata[i]);
 
-      if (g_strcmp0 (moved, duty) == 0)
-        last = MAX (last, safeguard_event_get_day_number (events->pdata[i]));
+      if (g_strcmp0 (moved, duty) != 0)
+        continue;
+      g_hash_table_add (days, GUINT_TO_POINTER (day));
+      *last = MAX (*last, day);
     }
 
-  return last;
+  return days;
 }
 
 /* A date that is agreed at or after a meeting is for the next one, and so is an entry from then. */

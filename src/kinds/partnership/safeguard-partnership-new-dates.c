@@ -84,7 +84,7 @@ use_new_date (SafeguardPlan *plan, SafeguardChecklistItem *item, const Safeguard
 
 /* The dates of the meetings for the duty @id that need not be the agreed one. They are those that
  * other records show, unless this record has its own entry for one since the last agreement. A
- * meeting on the date of that agreement is always among them. (transfer full) */
+ * meeting at which a date was agreed is always among them. (transfer full) */
 static GHashTable *
 list_other_meetings (SafeguardResult *result, const char *id)
 {
@@ -94,7 +94,9 @@ list_other_meetings (SafeguardResult *result, const char *id)
     return days;
 
   const GPtrArray *events = safeguard_history_get_events (result->context.history);
-  SafeguardDayNumber agreed_on = safeguard_held_meetings_find_last_agreement (&result->context, id);
+  SafeguardDayNumber last_agreement;
+  g_autoptr (GHashTable) agreements
+      = safeguard_held_meetings_list_agreements (&result->context, id, &last_agreement);
   g_autoptr (GHashTable) own = g_hash_table_new (NULL, NULL);
   g_autoptr (GHashTable) held = safeguard_held_meetings_new (&result->context);
 
@@ -107,9 +109,10 @@ list_other_meetings (SafeguardResult *result, const char *id)
 
       SafeguardDayNumber day = safeguard_held_meetings_find_day (held, event);
 
-      if (safeguard_event_id_is_copy (safeguard_event_get_id (event)) || day == agreed_on)
+      if (safeguard_event_id_is_copy (safeguard_event_get_id (event))
+          || g_hash_table_contains (agreements, GUINT_TO_POINTER (day)))
         g_hash_table_add (days, GUINT_TO_POINTER (day));
-      else if (day > agreed_on)
+      else if (day > last_agreement)
         g_hash_table_add (own, GUINT_TO_POINTER (day));
       if (g_hash_table_contains (own, GUINT_TO_POINTER (day)))
         g_hash_table_remove (days, GUINT_TO_POINTER (day));
@@ -152,10 +155,7 @@ find_date_still_to_keep (SafeguardResult *result,
       const SafeguardMovableStep round = {rounds[i].id, rounds[i].alias, .began = began};
       g_autoptr (SafeguardNewDate) date = safeguard_new_date_find (result, &round, item, FALSE);
 
-      if (date == NULL
-          || (latest != NULL
-              && safeguard_event_get_day_number (date->event)
-                     <= safeguard_event_get_day_number (latest->event)))
+      if (date == NULL || !safeguard_new_date_is_later (date, latest, result))
         continue;
       g_clear_pointer (&latest, safeguard_new_date_free);
       latest = g_steal_pointer (&date);
