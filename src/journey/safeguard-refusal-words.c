@@ -42,12 +42,10 @@ find_refusal (char **words)
 
   for (char **word = words + 1; endings != NULL && *word != NULL; word++)
     {
-      gboolean may_name_referral = is_listed ("ignored", *word) || is_listed ("referral", *word);
+      gboolean follows_object = is_listed ("objects", word[-1]) || is_listed ("referral", word[-1]);
 
-      if (has_word (endings, *word))
+      if (has_word (endings, *word) && (word == words + 1 || follows_object))
         return *word;
-      if (!may_name_referral)
-        break;
     }
 
   return is_listed ("refused", words[0]) ? words[0] : NULL;

@@ -43,7 +43,8 @@ class Referrals(unittest.TestCase):
                      'social-worker-declined-referral', 'front-door-declined', 'front-door-said-no', 'knocked-back',
                      'returned-by-social-care', 'below-threshold', 'social-care-turned-it-down',
                      'mash-turned-referral-down', 'referral-turned-back', 'referral-turned-away',
-                     'referral-not-opened'):
+                     'referral-not-opened', 'mash-turned-our-referral-down', 'social-care-turned-us-down',
+                     'turned-child-protection-referral-down'):
             offers = list_offers(self.record, name)
             self.assertEqual(offers[0], REFUSED, name)
             self.assertNotIn(ACCEPTED, offers, name)
@@ -84,7 +85,8 @@ class Referrals(unittest.TestCase):
                      'door-not-opened', 'child-returned-to-social-care', 'referral-still-not-accepted',
                      'referral-failed-to-send', 'care-refused', 'refused-care', 'turned-away', 'front-door-not-opened',
                      'social-worker-turned-away', 'social-worker-refused-entry',
-                     'social-worker-knocked-and-will-call-back', 'referral-turned-out-to-be-down-to-error'):
+                     'social-worker-knocked-and-will-call-back', 'referral-turned-out-to-be-down-to-error',
+                     'social-worker-knocked-on-back-door'):
             offers = list_offers(self.record, name)
             self.assertNotEqual(offers[0], REFUSED, name)
             self.assertNotIn(ACCEPTED, offers, name)

@@ -207,6 +207,8 @@ refusals:
   vague: [returned, below, failed, unmet, inappropriate, away, opened]
   # Each of these is a refusal only before one of its words.
   phrases: {turned: [down, away, back], knocked: [back]}
+  # That word comes straight after it, or after one of these or a word in `referral`.
+  objects: [it, this, us, me, them, case, request]
   # One of these means a refusal before a word in `accepted`, or at the end of the name.
   negatives: ["no", not, never, non, didnt, doesnt, wont, "didn't", "doesn't", "won't"]
   accepted: [accept, accepted, acceptance, agreed, approved, met, meet, reached, take, taken, progressed, progressing, proceeding,
