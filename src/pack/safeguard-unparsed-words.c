@@ -177,20 +177,30 @@ read_quoting (const char *text)
   return quoting;
 }
 
+/* Whether @at starts words in quotation marks that have a colon after them. */
+static gboolean
+starts_quoted_key (const char *at)
+{
+  const char *end = *at == '"' || *at == '\'' ? strchr (at + 1, *at) : NULL;
+
+  return end != NULL && *skip_spaces (end + 1) == ':';
+}
+
 /* Whether @at starts a value in JSON or Python, and not more of a sentence. */
 static gboolean
 starts_value (const char *at)
 {
   static const char *const literals[] = {"true", "false", "null", "none"};
   const char *end = skip_word (at);
-  gboolean is_literal = end > at && at + strspn (at, "0123456789.-") == end;
+  const char *next = skip_spaces (end);
+  gboolean is_literal = g_ascii_isdigit (at[*at == '-']) && at + strspn (at, "0123456789.-") == end;
 
   for (guint i = 0; i < G_N_ELEMENTS (literals); i++)
     is_literal |= at + strlen (literals[i]) == end
                   && g_ascii_strncasecmp (at, literals[i], strlen (literals[i])) == 0;
 
   if (is_literal)
-    return strchr (",}\"'", *skip_spaces (end)) != NULL;
+    return *next == ',' || *next == '}' || *next == '\0' || starts_quoted_key (next);
 
   return *at != '\0' && strchr ("\"'[{", *at) != NULL;
 }
