@@ -101,7 +101,7 @@ class RoundsTest(unittest.TestCase):
             self.assertEqual(count(result, 'clock-met-late'), 0)
 
     def test_a_round_that_was_held_late_did_not_end_undone(self):
-        for later in [], [(MISSING, 20), (BACK, 21)]:
+        for later in [], [(MISSING, 12)], [(MISSING, 20), (BACK, 21)]:
             result = LEEDS.ask_concern({}, [(MISSING, 0), (BACK, 0), (DECLINED, 10), (HELD, 12), *later], 40)
             self.assertEqual(count(result, 'clock-met-late'), 1)
             self.assertFalse([notice for notice in result.summary.notices if 'ended without' in notice])

@@ -36,24 +36,13 @@ safeguard_handle_is_round (const SafeguardHandleCheck *self,
   return FALSE;
 }
 
-/* Whether an event of one of @types came after the start of @clock, and by @day. */
+/* Whether @event is of one of @types, and came after the start of @clock. */
 static gboolean
-has_later_event (const SafeguardHandleCheck *self,
-                 const SafeguardClock *clock,
-                 const SafeguardNode *types,
-                 SafeguardDayNumber day)
+is_later_event (SafeguardEvent *event, const SafeguardClock *clock, const SafeguardNode *types)
 {
-  const GPtrArray *events = safeguard_history_get_events (self->result->context.history);
-
   SAFEGUARD_NODE_FOREACH (type, types)
-    for (guint i = 0; i < events->len; i++)
-      {
-        const SafeguardMoment *when = safeguard_event_peek_moment (events->pdata[i]);
-
-        if (safeguard_event_is_of_type (events->pdata[i], type->text)
-            && safeguard_moment_compare (when, &clock->started) > 0 && when->day <= day)
-          return TRUE;
-      }
+    if (safeguard_event_is_of_type (event, type->text))
+      return safeguard_moment_compare (safeguard_event_peek_moment (event), &clock->started) > 0;
 
   return FALSE;
 }
@@ -61,7 +50,41 @@ has_later_event (const SafeguardHandleCheck *self,
 gboolean
 safeguard_handle_is_replaced (const SafeguardHandleCheck *self, const SafeguardClock *clock)
 {
-  return has_later_event (self, clock, find_rule (clock), G_MAXINT);
+  const GPtrArray *events = safeguard_history_get_events (self->result->context.history);
+  const SafeguardNode *types = find_rule (clock);
+
+  for (guint i = 0; types != NULL && i < events->len; i++)
+    if (is_later_event (events->pdata[i], clock, types))
+      return TRUE;
+
+  return FALSE;
+}
+
+/* Whether an event showed that there was another round, before the event that met @clock. */
+static gboolean
+was_met_in_next_round (const SafeguardHandleCheck *self, const SafeguardClock *clock)
+{
+  const SafeguardNode *starts
+      = safeguard_node_get (safeguard_handle_defaults_get ("next-round"), clock->rule->id);
+
+  if (starts == NULL || clock->dates.met.day == 0)
+    return FALSE;
+
+  g_autoptr (GPtrArray) events = safeguard_history_sort_events (self->result->context.history);
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      SafeguardEvent *event = events->pdata[i];
+
+      if (safeguard_event_get_day_number (event) >= clock->dates.met.day
+          && g_strv_contains ((const char *const *)clock->rule->met_by,
+                              safeguard_event_get_event_type (event)))
+        return FALSE;
+      if (is_later_event (event, clock, starts))
+        return TRUE;
+    }
+
+  return FALSE;
 }
 
 /* The record's rounds of one of the handle's clocks. Each may be NULL. */
@@ -76,9 +99,7 @@ static Rounds
 find_rounds (const SafeguardHandleCheck *self, const SafeguardClock *own)
 {
   const GPtrArray *items = safeguard_result_peek_plan (self->result)->items;
-  const SafeguardNode *starts
-      = safeguard_node_get (safeguard_handle_defaults_get ("next-round"), own->rule->id);
-  Rounds found = {.has_later_start = has_later_event (self, own, starts, own->dates.met.day)};
+  Rounds found = {.has_later_start = was_met_in_next_round (self, own)};
 
   for (guint i = 0; i < items->len; i++)
     {
