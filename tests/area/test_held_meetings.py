@@ -145,6 +145,15 @@ class AgreedDates(unittest.TestCase):
                 self.assertEqual(overdue(area, [record, *others], '2025-06-01'), [], meets)
             self.assertNotIn(('2025-05-27', 'Overdue'), year_rows(area, [record, first, register], '2025-06-01'))
 
+    def test_a_second_entry_is_for_another_meeting(self):
+        area = AREAS['quarterly']
+        record = partnership(area)
+        for day in '2025-06-27', '2025-07-03':
+            record.add('duty-done', at=day, duty=DUTY)
+        for others in [], [meet(area, '2025-06-27')]:
+            self.assertEqual(overdue(area, [record, *others], '2025-10-05'), [])
+            self.assertEqual(overdue(area, [record, *others], '2026-01-05'), ['2025-12-31'])
+
     def test_only_a_meeting_that_the_group_held_counts(self):
         area = AREAS[None]
         planned, cancelled = area.create('meeting', 'M1'), area.create('meeting', 'M2')

@@ -86,6 +86,22 @@ stop_at_agreed_dates (GHashTable *self, SafeguardHistory *history)
     }
 }
 
+/* A meeting that has an entry on its own date needs no late one, so the next is for another. */
+static void
+stop_at_own_entries (GHashTable *self, const GPtrArray *events)
+{
+  for (guint i = 0; i < events->len; i++)
+    {
+      SafeguardEvent *event = events->pdata[i];
+      const char *duty = safeguard_event_peek_particular (event, "duty");
+      SafeguardDayNumber day = safeguard_event_get_day_number (event);
+
+      if (duty != NULL && !safeguard_event_id_is_copy (safeguard_event_get_id (event))
+          && get_last_day (self, duty, day) != 0)
+        g_hash_table_insert (self, make_key (duty, day), GUINT_TO_POINTER (day));
+    }
+}
+
 GHashTable *
 safeguard_held_meetings_new (const SafeguardContext *context)
 {
@@ -104,7 +120,10 @@ safeguard_held_meetings_new (const SafeguardContext *context)
                              GUINT_TO_POINTER (day + SAFEGUARD_SAME_MEETING_DAYS));
     }
   if (g_hash_table_size (self) > 0)
-    stop_at_agreed_dates (self, context->history);
+    {
+      stop_at_own_entries (self, events);
+      stop_at_agreed_dates (self, context->history);
+    }
 
   return self;
 }
