@@ -44,6 +44,8 @@ find_refusal (char **words)
     {
       gboolean follows_object = is_listed ("objects", word[-1]) || is_listed ("referral", word[-1]);
 
+      if (is_listed ("joins", *word))
+        break;
       if (has_word (endings, *word) && (word == words + 1 || follows_object))
         return *word;
     }

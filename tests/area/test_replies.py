@@ -86,7 +86,7 @@ class Referrals(unittest.TestCase):
                      'referral-failed-to-send', 'care-refused', 'refused-care', 'turned-away', 'front-door-not-opened',
                      'social-worker-turned-away', 'social-worker-refused-entry',
                      'social-worker-knocked-and-will-call-back', 'referral-turned-out-to-be-down-to-error',
-                     'social-worker-knocked-on-back-door'):
+                     'social-worker-knocked-on-back-door', 'social-worker-knocked-and-will-call-us-back'):
             offers = list_offers(self.record, name)
             self.assertNotEqual(offers[0], REFUSED, name)
             self.assertNotIn(ACCEPTED, offers, name)

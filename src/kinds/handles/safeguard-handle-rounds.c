@@ -92,7 +92,7 @@ typedef struct
 {
   const SafeguardItemParts *own; /* the one that the handle has */
   const SafeguardItemParts *latest;
-  gboolean has_later_start; /* another round had started by the day that the handle's was met */
+  gboolean has_later_start; /* another round may have started before the handle's was met */
 } Rounds;
 
 static Rounds
