@@ -209,7 +209,7 @@ refusals:
   phrases: {turned: [down, away, back], knocked: [back]}
   # That word comes straight after it, or after one of these or a word in `referral`.
   objects: [it, this, us, me, them, case, request]
-  # It does not come after any of these.
+  # The search for that word stops at any of these.
   joins: [and, but, then, up, out, to, will]
   # One of these means a refusal before a word in `accepted`, or at the end of the name.
   negatives: ["no", not, never, non, didnt, doesnt, wont, "didn't", "doesn't", "won't"]
