@@ -14,7 +14,7 @@ SafeguardPolicy *safeguard_policy_compile_with (SafeguardLayers *layers,
                                                 SafeguardPack *unit,
                                                 SafeguardIssueLog *log);
 /* A process marked `x-outline` has our steps for work that its source only mentions. This removes
- * it if a higher layer gives it stages, so that the two are not merged. Call it before compiling.
+ * it if another layer gives it stages, so that the two are not merged. Call it before compiling.
  */
 void safeguard_layers_drop_outlines (SafeguardLayers *layers);
 /* The pack with the processes that libsafeguard suggests. */

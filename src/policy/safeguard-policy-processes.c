@@ -250,11 +250,12 @@ safeguard_layers_drop_outlines (SafeguardLayers *layers)
 {
   guint top = safeguard_layers_get_n_packs (layers);
 
-  /* Only a user's pack redefines one, and looking would parse more of each bundled pack. */
+  /* A user's highest pack keeps its own outlines. */
   while (top > 0 && safeguard_pack_is_bundled (safeguard_layers_get_pack (layers, top - 1)))
     top--;
-  for (guint i = 0; i + 1 < top; i++)
-    drop_outlines (layers, i, FALSE);
+  for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
+    if (i + 1 != top)
+      drop_outlines (layers, i, FALSE);
 }
 
 void

@@ -35,6 +35,14 @@ class Outlines(unittest.TestCase):
             if event:
                 record.add(event)
 
+    def test_the_national_process_replaces_an_outline(self):
+        for day in '2024-06-03', '2026-01-05':
+            records = [open_process('child-death-review', day, area) for area in ('stockport', 'leeds')]
+            for event in 'child-death-form-sent', 'review-meeting-held', 'analysis-form-sent', 'panel-reviewed':
+                for record in records:
+                    record.add(event)
+                self.assertEqual(*[list_bases(record) for record in records], (day, event))
+
     def test_each_step_has_its_own_source(self):
         # The 2019 arrangements provide for the visits, but do not ask for a report of them.
         record = open_process('front-line-visit', '2020-10-05')
