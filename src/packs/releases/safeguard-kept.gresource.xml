@@ -14,5 +14,6 @@
     <file alias="2027.01.04">2027.01.04.zip</file>
     <file alias="2027.01.05">2027.01.05.zip</file>
     <file alias="2027.01.06">2027.01.06.zip</file>
+    <file alias="2027.01.07">2027.01.07.zip</file>
   </gresource>
 </gresources>
