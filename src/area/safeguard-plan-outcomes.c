@@ -6,6 +6,7 @@
 #include "safeguard-list-private.h"
 #include "safeguard-next-step-private.h"
 #include "safeguard-policy-private.h"
+#include "safeguard-record-choices-private.h"
 #include "safeguard-task-outcomes-private.h"
 
 typedef struct
@@ -25,17 +26,44 @@ find_rules (const SafeguardPlan *plan, const SafeguardItemParts *item)
                                        item->rule != NULL ? item->rule : item->group, item->act);
 }
 
-static void
-add_outcome (GArray *outcomes, const GPtrArray *steps, const char *act, const SafeguardNode *rule)
+static gboolean
+is_review_of (SafeguardNextStep *step, const char *note)
 {
-  guint place, i = 0;
+  return g_str_equal (safeguard_next_step_get_act (step), SAFEGUARD_EVENT_NOTE_REVIEWED)
+         && g_strcmp0 (
+                safeguard_fields_find (safeguard_next_step_peek_fields (step), SAFEGUARD_FIELD_NOTE)
+                    ->preset,
+                note)
+                == 0;
+}
+
+/* Each note has its own step for a review, so a task that is about a report needs that report's. */
+static SafeguardNextStep *
+find_step (const GPtrArray *steps, const char *act, const SafeguardItemParts *item)
+{
+  guint place;
 
   if (act == NULL || !safeguard_next_steps_find (steps, act, &place))
+    return NULL;
+  if (item->report == NULL || !g_str_equal (act, SAFEGUARD_EVENT_NOTE_REVIEWED))
+    return steps->pdata[place];
+  while (place < steps->len && !is_review_of (steps->pdata[place], item->report))
+    place++;
+
+  return place < steps->len ? steps->pdata[place] : NULL;
+}
+
+static void
+add_outcome (GArray *outcomes, SafeguardNextStep *step, const SafeguardNode *rule)
+{
+  guint i = 0;
+
+  if (step == NULL)
     return;
-  while (i < outcomes->len && g_array_index (outcomes, Outcome, i).step != steps->pdata[place])
+  while (i < outcomes->len && g_array_index (outcomes, Outcome, i).step != step)
     i++;
   g_array_set_size (outcomes, MAX (outcomes->len, i + 1));
-  g_array_index (outcomes, Outcome, i) = (Outcome){steps->pdata[place], rule};
+  g_array_index (outcomes, Outcome, i) = (Outcome){step, rule};
 }
 
 /* Returns an empty list unless there is a choice. A tick does not say what happened, so it is a
@@ -46,9 +74,9 @@ list_outcomes (const SafeguardItemParts *item, const SafeguardNode *rules, const
   GArray *outcomes = g_array_new (FALSE, FALSE, sizeof (Outcome));
 
   if (!g_str_equal (item->act, SAFEGUARD_EVENT_STEP_DONE))
-    add_outcome (outcomes, steps, item->act, NULL);
+    add_outcome (outcomes, find_step (steps, item->act, item), NULL);
   SAFEGUARD_NODE_FOREACH (rule, rules)
-    add_outcome (outcomes, steps, safeguard_task_outcome_get_act (rule), rule);
+    add_outcome (outcomes, find_step (steps, safeguard_task_outcome_get_act (rule), item), rule);
 
   return outcomes->len > 1 ? outcomes : g_array_set_size (outcomes, 0);
 }
@@ -77,9 +105,15 @@ link_outcome (const Outcome *outcome, const SafeguardItemParts *item, GPtrArray 
   safeguard_next_step_add_item (outcome->step, item->id);
   if (safeguard_next_step_get_checklist_id (outcome->step) == NULL)
     join_task (steps, outcome->step, item->id);
-  /* The form for a tick offers other tasks too. */
-  if (name != NULL && g_str_equal (safeguard_next_step_get_checklist_id (outcome->step), item->id)
-      && !g_str_equal (safeguard_next_step_get_act (outcome->step), SAFEGUARD_EVENT_STEP_DONE))
+
+  /* The form for a tick offers other tasks too, and the name of a review says which note it is of.
+   */
+  const char *act = safeguard_next_step_get_act (outcome->step);
+  gboolean keeps_name = g_str_equal (act, SAFEGUARD_EVENT_STEP_DONE)
+                        || g_str_equal (act, SAFEGUARD_EVENT_NOTE_REVIEWED);
+
+  if (name != NULL && !keeps_name
+      && g_str_equal (safeguard_next_step_get_checklist_id (outcome->step), item->id))
     safeguard_next_step_set_name (outcome->step, name);
 }
 
@@ -109,14 +143,43 @@ safeguard_plan_link_outcomes (const SafeguardPlan *plan, GPtrArray *steps)
 }
 
 static gboolean
-takes_detail (SafeguardResult *result, const char *act, const SafeguardItemParts *item)
+has_field (SafeguardResult *result, const char *act, const char *name)
 {
-  if (g_str_equal (act, item->act))
-    return TRUE;
-
   g_autoptr (SafeguardFields) fields = result->kind->describe (&result->context, act, NULL);
 
-  return fields != NULL && safeguard_fields_find (fields, item->detail_field) != NULL;
+  return fields != NULL && safeguard_fields_find (fields, name) != NULL;
+}
+
+/* The task as it would be if the outcome were its only event. It borrows every string. */
+static SafeguardItemParts
+describe_outcome (SafeguardResult *result, const Outcome *outcome, const SafeguardItemParts *item)
+{
+  const char *name = safeguard_node_say (outcome->rule, "name");
+  const char *list = safeguard_node_say (outcome->rule, "list");
+  SafeguardItemParts parts = *item;
+
+  parts.act = safeguard_next_step_get_act (outcome->step);
+  parts.name = name != NULL ? name : safeguard_next_step_get_name (outcome->step);
+  if (list != NULL)
+    {
+      parts.subject_field = g_intern_string (list);
+      parts.is_subject_listed = TRUE;
+    }
+  if (g_str_equal (parts.act, item->act))
+    return parts;
+
+  if (item->detail != NULL && !has_field (result, parts.act, item->detail_field))
+    parts.detail = NULL;
+  /* Other events, such as a strategy discussion, are about every report unless a person limits
+   * them. */
+  parts.report = NULL;
+  if (item->report != NULL && g_str_equal (parts.act, SAFEGUARD_EVENT_NOTE_REVIEWED))
+    {
+      parts.detail = item->report;
+      parts.detail_field = SAFEGUARD_FIELD_NOTE;
+    }
+
+  return parts;
 }
 
 static void
@@ -125,25 +188,12 @@ write_outcome (SafeguardResult *result,
                const SafeguardItemParts *item,
                SafeguardJson *json)
 {
-  const char *act = safeguard_next_step_get_act (outcome->step);
-  const char *name = safeguard_node_say (outcome->rule, "name");
-  const char *list = safeguard_node_say (outcome->rule, "list");
+  SafeguardItemParts parts = describe_outcome (result, outcome, item);
 
   safeguard_json_begin_object (json);
-  safeguard_json_add_text (json, "act", act);
-  safeguard_json_add_text (json, "name",
-                           name != NULL ? name : safeguard_next_step_get_name (outcome->step));
-  safeguard_json_set_name (json, "fields");
-  safeguard_json_begin_object (json);
-  if (g_str_equal (act, SAFEGUARD_EVENT_STEP_DONE))
-    safeguard_json_add_text (json, SAFEGUARD_FIELD_STEP, item->id);
-  else if (item->subject != NULL && list != NULL)
-    safeguard_json_add_texts (json, list, (const char *const[]){item->subject, NULL});
-  else if (item->subject != NULL && item->subject_field != NULL)
-    safeguard_json_add_text (json, item->subject_field, item->subject);
-  if (item->detail != NULL && takes_detail (result, act, item))
-    safeguard_json_add_text (json, item->detail_field, item->detail);
-  safeguard_json_end_object (json);
+  safeguard_json_add_text (json, "act", parts.act);
+  safeguard_json_add_text (json, "name", parts.name);
+  safeguard_item_parts_write_fields (&parts, json);
   safeguard_json_end_object (json);
 }
 

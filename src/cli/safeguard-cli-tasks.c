@@ -228,16 +228,34 @@ safeguard_cli_list_outcomes (JsonObject *answer, JsonObject *task)
   return g_string_free (text, text->len == 0);
 }
 
+static gboolean
+is_for_task (JsonObject *step, const char *id)
+{
+  for (guint i = 0; i < safeguard_json_length (step, "checklist_ids"); i++)
+    if (g_strcmp0 (
+            json_array_get_string_element (json_object_get_array_member (step, "checklist_ids"), i),
+            id)
+        == 0)
+      return TRUE;
+
+  return FALSE;
+}
+
 JsonObject *
 safeguard_cli_find_step (JsonObject *answer, const char *type, JsonObject *task)
 {
   JsonObject *result = safeguard_json_object (answer, "result");
-  JsonObject *step
-      = find_in (result, "next_steps", "checklist_id", safeguard_json_text (task, "id"));
 
-  return g_strcmp0 (safeguard_json_text (step, "act"), type) == 0
-             ? step
-             : find_in (result, "next_steps", "act", type);
+  for (guint i = 0; i < safeguard_json_length (result, "next_steps"); i++)
+    {
+      JsonObject *step = safeguard_json_element (result, "next_steps", i);
+
+      if (g_strcmp0 (safeguard_json_text (step, "act"), type) == 0
+          && is_for_task (step, safeguard_json_text (task, "id")))
+        return step;
+    }
+
+  return find_in (result, "next_steps", "act", type);
 }
 
 static gboolean

@@ -25,5 +25,7 @@ foreach name : ['advice-items', 'case-duties', 'case-notes', 'case-properties', 
     suite: ['languages', 'thresholds', name in ['case-properties', 'case-summaries'] ? 'extended' : []], timeout: 300)
 endforeach
 
-test('thresholds-outcomes', python, args: files('test_outcomes.py'), depends: [libsafeguard, safeguard_cli], env: input_env,
-  suite: ['languages', 'thresholds'], timeout: 120)
+foreach name : ['outcomes', 'two-reports']
+  test('thresholds-' + name, python, args: files('test_' + name.underscorify() + '.py'), depends: [libsafeguard, safeguard_cli],
+    env: input_env, suite: ['languages', 'thresholds'], timeout: 120)
+endforeach

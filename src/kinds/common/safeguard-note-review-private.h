@@ -5,7 +5,6 @@
 #include "safeguard-case-events-private.h"
 #include "safeguard-note-checksum-private.h"
 
-#define SAFEGUARD_FIELD_NOTE "note"
 #define SAFEGUARD_REVIEW_CONFIRMED "confirmed"
 #define SAFEGUARD_REVIEW_REJECTED "rejected"
 #define SAFEGUARD_REVIEW_UNSURE "unsure"

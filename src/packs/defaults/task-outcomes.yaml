@@ -10,6 +10,7 @@ concern:
   challenge-result: [*accepted, *refused, *chased, {act: step-done, name: Challenge withdrawn}]
   chase-service: [*chased]
   decide-on-harm: [strategy-discussion]
+  check-note: [{act: note-reviewed, name: Confirm or reject what the note suggests}]
   child-seen: &visit [visit-attempted]
   looked-after-first-visit-held: *visit
   looked-after-child-visited: *visit

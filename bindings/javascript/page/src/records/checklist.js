@@ -38,8 +38,9 @@ export const canRecord = item => item.act !== null && !['done', 'not-needed'].in
  * @param {ChecklistItem} item
  * @param {import('./types').StepOptions} [options]
  */
-export function openItem(view, {act, name, subject, fields, outcome, done_label: done}, options = {}) {
-  const step = view.evaluation.result.next_steps.find(one => one.act === act);
+export function openItem(view, {id, act, name, subject, fields, outcome, done_label: done}, options = {}) {
+  const steps = view.evaluation.result.next_steps.filter(one => one.act === act);
+  const step = steps.find(one => one.checklist_ids.includes(id)) ?? steps[0];
   view.openStep(String(act), {...subject || act === STEP_DONE ? {title: outcome ? `${outcome}: ${name}` : name, confirmation: `Recorded: ${done}`} : {},
     schema: step?.schema, fixed: fields, ...options});
 }
