@@ -21,15 +21,17 @@ finally:
     library.safeguard_plain_free(answer)
 $$;
 
+-- These functions call each other, so each keeps the search path that it was created with. PostgreSQL clears the
+-- caller's path to restore a backup and, since version 17, to build an index.
 CREATE OR REPLACE FUNCTION safeguard_error(request jsonb) RETURNS text
-LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE AS $$
+LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE SET search_path FROM CURRENT AS $$
   SELECT answer -> 'error' ->> 'code' || ': ' || (answer -> 'error' ->> 'message')
       || coalesce('. ' || (answer -> 'danger' ->> 'says'), '')
     FROM (SELECT safeguard_answer(request::text)::jsonb AS answer) AS asked
 $$;
 
 CREATE OR REPLACE FUNCTION safeguard(request jsonb) RETURNS jsonb
-LANGUAGE plpgsql IMMUTABLE STRICT PARALLEL SAFE AS $$
+LANGUAGE plpgsql IMMUTABLE STRICT PARALLEL SAFE SET search_path FROM CURRENT AS $$
 DECLARE
   answer jsonb := safeguard_answer(request::text);
 BEGIN
@@ -44,24 +46,24 @@ $$;
 
 -- Midnight means the whole day. Other times are London time, so convert a timestamptz with AT TIME ZONE 'Europe/London'.
 CREATE OR REPLACE FUNCTION safeguard_due_ruling(policy text, clock text, since timestamp) RETURNS jsonb
-LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE AS $$
+LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE SET search_path FROM CURRENT AS $$
   SELECT safeguard(jsonb_build_object('safeguard-request', 1, 'verb', 'due', 'lapsed', true, 'policy', policy,
     'clock', clock, 'from',
     to_char(since, CASE since::time WHEN '00:00' THEN 'YYYY-MM-DD' ELSE 'YYYY-MM-DD"T"HH24:MI:SS' END)))
 $$;
 
 CREATE OR REPLACE FUNCTION safeguard_due(policy text, clock text, since timestamp) RETURNS text
-LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE AS $$
+LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE SET search_path FROM CURRENT AS $$
   SELECT safeguard_due_ruling(policy, clock, since) #>> '{result,due}'
 $$;
 
 CREATE OR REPLACE FUNCTION safeguard_due_notice(policy text, clock text, since timestamp) RETURNS text
-LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE AS $$
+LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE SET search_path FROM CURRENT AS $$
   SELECT safeguard_due_ruling(policy, clock, since) #>> '{lapsed,says}'
 $$;
 
 CREATE OR REPLACE FUNCTION safeguard_working_days(day date, n integer) RETURNS date
-LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE AS $$
+LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE SET search_path FROM CURRENT AS $$
   SELECT (safeguard(jsonb_build_object('safeguard-request', 1, 'verb', 'working-days', 'date',
     to_char(day, 'YYYY-MM-DD'), 'days', n)) ->> 'date')::date
 $$;

@@ -13,6 +13,7 @@ import test_pages
 from doors import REQUESTS, plain_answers
 
 EXTENSION = os.environ['SAFEGUARD_SQLITE']
+FUNCTIONS = test_pages.ROOT / 'bindings' / 'sql' / 'functions.sql'
 SHARES = '{"safeguard-request": 1, "verb": "fund-shares", "input": {"pence": %s, "proportions": {"health": 1}}}'
 CONCERN = ('{"safeguard-request": 1, "verb": "assess", "policy": "stockport", "on": "2019-10-01", '
            '"input": {"present": ["%s"]}}')
@@ -41,6 +42,14 @@ ANSWERED = [
     (f"SELECT safeguard_error('{CONCERN % 'significant-harm'}')", None),
     (f"SELECT substr(safeguard_error('{CONCERN % 'signficant-harm'}'), 1, 13)", 'unknown-fact:'),
 ]
+# Between them, these columns and the index call every function.
+TABLE_TO_BACK_UP = f"""
+    CREATE TABLE incidents (notified timestamp, request jsonb,
+      due text GENERATED ALWAYS AS (safeguard_due('leeds', 'rapid review', notified)) STORED,
+      notice text GENERATED ALWAYS AS (safeguard_due_notice('england', 'rapid review', notified)) STORED,
+      error text GENERATED ALWAYS AS (safeguard_error(request)) STORED);
+    INSERT INTO incidents VALUES ('2026-11-04', '{CONCERN % 'signficant-harm'}'), ('2026-12-22', NULL);
+    CREATE INDEX fifth_day ON incidents (safeguard_working_days(notified::date, 5));"""
 
 
 class SqliteTest(unittest.TestCase):
@@ -106,7 +115,7 @@ class PostgresqlTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.server = cls.enterClassContext(cluster.cluster(os.environ['SAFEGUARD_LIBRARY']))
-        cls.psql('--file', test_pages.ROOT / 'bindings' / 'sql' / 'functions.sql')
+        cls.psql('--file', FUNCTIONS)
 
     @classmethod
     def psql(cls, *arguments, script=''):
@@ -142,6 +151,26 @@ class PostgresqlTest(unittest.TestCase):
         for code, query in REFUSED:
             with self.subTest(query):
                 self.assertRegex(self.psql(script=query)[1], f'ERROR:  {code}: .')
+
+    def test_a_backup_restores(self):
+        """A restore has an empty search path, and psql carries on without a table that it cannot create."""
+        for schema in ('public', 'rules'):
+            with self.subTest(schema):
+                live, restored = f'--dbname=live_{schema}', f'--dbname=restored_{schema}'
+                self.psql(script=f'CREATE DATABASE live_{schema}; CREATE DATABASE restored_{schema};')
+                self.assertEqual(self.psql(live, script=f"""
+                    SET client_min_messages = warning;
+                    CREATE SCHEMA IF NOT EXISTS {schema};
+                    SET search_path = {schema};
+                    {FUNCTIONS.read_text(encoding='utf-8')}
+                    {TABLE_TO_BACK_UP}"""), ([], ''))
+                backup = subprocess.run([cluster.BIN / 'pg_dump', live], env={**os.environ, **self.server},
+                                        capture_output=True, encoding='utf-8', timeout=120, check=True).stdout
+                self.assertEqual(self.psql(restored, script=backup)[1], '')
+                self.assertEqual(self.psql(restored, script=f"""
+                    SELECT due, notice IS NULL, left(error, 12) FROM {schema}.incidents ORDER BY notified;
+                    SELECT indexname FROM pg_indexes WHERE tablename = 'incidents';"""),
+                    (['2026-11-25|t|unknown-fact', '2027-01-15|t|null', 'fifth_day'], ''))
 
     def test_the_page(self):
         os.environ.update(self.server)
