@@ -205,7 +205,7 @@ describe_row (const SafeguardMappedColumns *columns, const SafeguardMappedRow *r
 {
   SafeguardMappedRow read = *row;
   SafeguardMoneyRow described
-      = {.day = row->day, .lacks_day = row->day == 0, .is_hidden = row->is_hidden};
+      = {.day = row->day, .lacks_day = row->day == 0, .is_optional = row->is_hidden};
 
   /* A total may include the rows that a rule leaves out. */
   if (row->day == 0 && !safeguard_mapped_row_read_amount (&read, columns, row->row, NULL))

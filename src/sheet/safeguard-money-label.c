@@ -12,6 +12,8 @@
 #define CARRIED "((carried|carry)\\W+(forward|fwd|down|over)|c/(f|fwd|d)|cfwd)\\b"
 #define BALANCE "\\bbal(ance)?\\b"
 #define MONEY "(spend|spending|spent|expenditure|costs?|income)"
+#define GROSS                                                                                      \
+  "^\\W*gross\\W+(spend|spending|spent|expenditure|expenses|costs?|payments|outgoings)[\\W\\d]*$"
 #define SO_FAR "((year\\W+)?to\\W+date|ytd|cumulative)"
 
 /* The first pattern that matches decides. */
@@ -29,7 +31,7 @@ static const struct
      "^\\W*" BALANCE "\\W*($|(at|as at|as of|remaining|left|in hand)\\b)"
      "|^\\W*((surplus|deficit|underspend|overspend)\\W*)+(for the year)?$"},
     {SAFEGUARD_LABEL_NAMED_TOTAL, "(?<!\\bin )\\b(sub)?totals?\\b|^\\W*(" MONEY "\\W+)?" SO_FAR
-                                  "(\\W+" MONEY ")?(\\W+to\\W+date)?\\W*$"},
+                                  "(\\W+" MONEY ")?(\\W+to\\W+date)?\\W*$|" GROSS},
 };
 
 /* Every cell of a ledger is tried, and few have a word that starts as one in the patterns does. */
@@ -39,7 +41,7 @@ may_match (const char *text)
   static const char *const starts[]
       = {"total",      "subtotal", "grandtotal", "sum",     "over",       "year", "ytd",
          "cumulative", "bal",      "brought",    "bought",  "carr",       "b/",   "c/",
-         "bfwd",       "cfwd",     "surplus",    "deficit", "underspend", "date"};
+         "bfwd",       "cfwd",     "surplus",    "deficit", "underspend", "date", "gross"};
 
   for (const char *c = text; *c != '\0'; c++)
     {

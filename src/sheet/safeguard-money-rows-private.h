@@ -48,11 +48,13 @@ typedef struct
   SafeguardDayNumber day; /* 0 if it has none */
   gboolean lacks_day;     /* although its table has dates */
   gboolean has_side;      /* its column or its sign shows which way the money goes */
-  gboolean is_hidden;
-  gboolean starts_group; /* it follows a heading */
+  gboolean is_optional;   /* it is hidden or unpaid, so a total may leave it out */
+  gboolean starts_group;  /* it follows a heading */
   gboolean starts_table;
   /* Its table's layout already shows a total or balance, so it is one even if it is in doubt. */
   gboolean is_presumed;
+  /* It has the words of an opening balance, but is listed as spending. */
+  gboolean may_be_spending;
 
   /* The functions below set these. */
   SafeguardMoneyRole role;
@@ -62,6 +64,9 @@ typedef struct
 
 /* Finds the totals in one table. They may come below their rows or above them. */
 void safeguard_money_rows_find_totals (SafeguardMoneyRow *rows, guint n_rows);
+/* The same for a ledger whose undated rows are all totals or balances, whatever their labels.
+ * Returns FALSE, and changes nothing, unless the arithmetic proves that they are. */
+gboolean safeguard_money_rows_find_undated_sums (SafeguardMoneyRow *rows, guint n_rows);
 /* Finds the balances among rows that are not totals. They are oldest first, and may come from
  * several tables. */
 void safeguard_money_rows_find_balances (SafeguardMoneyRow *const *rows, guint n_rows);

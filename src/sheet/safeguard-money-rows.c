@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-money-rows-private.h"
 
+#include <string.h>
+
 /* How many earlier groups a total may cover, unless it covers the whole table. */
 #define MAX_GROUPS 200
 /* In pence. A workbook adds up its amounts before it rounds them. */
@@ -33,12 +35,12 @@ match (const SafeguardMoneyRow *row, double pence, double sum, guint n_rows)
 
 /* --- totals */
 
-/* A total may leave out the balances, or the rows that a filter hides. */
+/* A total may leave out the balances, or the rows that are hidden or unpaid. */
 enum
 {
   ALL_ROWS,
   WITHOUT_BALANCES,
-  SHOWN_ROWS,
+  WITHOUT_OPTIONAL,
   N_VIEWS,
 };
 
@@ -54,8 +56,8 @@ advance (Position *self, const SafeguardMoneyRow *row)
   add_to_sum (&self->views[ALL_ROWS], row);
   if (!safeguard_money_label_is_balance (row->label))
     add_to_sum (&self->views[WITHOUT_BALANCES], row);
-  if (!row->is_hidden)
-    add_to_sum (&self->views[SHOWN_ROWS], row);
+  if (!row->is_optional)
+    add_to_sum (&self->views[WITHOUT_OPTIONAL], row);
 }
 
 /* The number of amounts in @sum that add up to @total, or 0. */
@@ -181,6 +183,27 @@ judge_total (Reading *self, guint i)
   return row->is_equal && !row->is_in_doubt;
 }
 
+/* Call it before the row at @i is judged. */
+static void
+begin_row (Reading *self, guint i)
+{
+  if (safeguard_money_label_is_balance (get_row (self, i)->label)
+      || (i > 0 && get_row (self, self->is_upwards ? i - 1 : i)->starts_group))
+    start_group (self);
+}
+
+static void
+end_row (Reading *self, const SafeguardMoneyRow *row)
+{
+  gboolean is_counted = row->role == SAFEGUARD_ROW_PAYMENT;
+
+  if (is_counted)
+    advance (&self->now, row);
+  if (safeguard_money_label_is_balance (row->label) || !is_counted || row->is_in_doubt)
+    start_group (self);
+  self->n_plain = is_counted && row->label == SAFEGUARD_LABEL_ORDINARY ? self->n_plain + 1 : 0;
+}
+
 /* Returns the number of totals that the arithmetic proves. */
 static guint
 read_totals (SafeguardMoneyRow *rows, guint n_rows, gboolean is_upwards)
@@ -192,18 +215,10 @@ read_totals (SafeguardMoneyRow *rows, guint n_rows, gboolean is_upwards)
   start_group (&self);
   for (guint i = 0; i < n_rows; i++)
     {
-      SafeguardMoneyRow *row = get_row (&self, i);
-      gboolean is_balance = safeguard_money_label_is_balance (row->label);
-
-      if (is_balance || (i > 0 && get_row (&self, is_upwards ? i - 1 : i)->starts_group))
-        start_group (&self);
-      if (safeguard_money_label_is_total (row->label))
+      begin_row (&self, i);
+      if (safeguard_money_label_is_total (get_row (&self, i)->label))
         n_proved += judge_total (&self, i) ? 1 : 0;
-      if (row->role != SAFEGUARD_ROW_TOTAL)
-        advance (&self.now, row);
-      if (is_balance || row->role == SAFEGUARD_ROW_TOTAL || row->is_in_doubt)
-        start_group (&self);
-      self.n_plain = row->label == SAFEGUARD_LABEL_ORDINARY ? self.n_plain + 1 : 0;
+      end_row (&self, get_row (&self, i));
     }
 
   return n_proved;
@@ -237,6 +252,111 @@ safeguard_money_rows_find_totals (SafeguardMoneyRow *rows, guint n_rows)
       }
 }
 
+/* --- undated rows in a dated ledger */
+
+static double
+get_net (const SafeguardMoneyRow *row)
+{
+  return (double)row->in - (double)row->out;
+}
+
+static gboolean
+is_undated_money (const SafeguardMoneyRow *row)
+{
+  return row->lacks_day && (row->in != 0 || row->out != 0);
+}
+
+/* The number of amounts in the dated payments and receipts of the whole table, if @total is their
+ * sum. Otherwise 0. */
+static guint
+count_in_table (const Reading *self, const SafeguardMoneyRow *total)
+{
+  Position all = {0};
+
+  for (const SafeguardMoneyRow *row = self->rows; row < self->rows + self->n_rows; row++)
+    if (!row->lacks_day)
+      advance (&all, row);
+
+  return count_between (total, &(Position){0}, &all);
+}
+
+/* Returns the number of amounts that the undated row at @i adds up, or 0. @book has the amounts in
+ * the running balance. */
+static guint
+judge_undated (Reading *self, guint i, const Sum *book)
+{
+  SafeguardMoneyRow *row = get_row (self, i);
+  /* A grand total may be at the other end from the subtotals. */
+  guint n_parts = i == 0 ? count_in_table (self, row) : count_in_groups (self, row);
+  guint n_in_balance = match (row, get_net (row), book->in - book->out, book->n_in + book->n_out);
+  gboolean is_total = safeguard_money_label_is_total (row->label);
+  gboolean is_balance = safeguard_money_label_is_balance (row->label) || n_in_balance > n_parts;
+
+  if (n_parts == 0 && is_total)
+    n_parts = count_in_last_rows (self, i);
+  row->role = is_balance && !is_total ? SAFEGUARD_ROW_CLOSING : SAFEGUARD_ROW_TOTAL;
+  row->is_equal = n_parts + n_in_balance > 0;
+
+  return MAX (n_parts, n_in_balance);
+}
+
+/* Whether every undated row adds up, and one with an ordinary label covers at least two amounts. A
+ * cash book that gives each date once has undated payments, and a few add up by chance. */
+static gboolean
+read_undated (SafeguardMoneyRow *rows, guint n_rows, gboolean is_upwards)
+{
+  g_autoptr (GArray) starts = g_array_new (FALSE, FALSE, sizeof (Position));
+  Reading self = {rows, n_rows, is_upwards, .starts = starts};
+  Sum book = {0};
+  gboolean is_proved = FALSE, has_opening = FALSE;
+
+  start_group (&self);
+  for (guint i = 0; i < n_rows; i++)
+    {
+      SafeguardMoneyRow *row = get_row (&self, i);
+      gboolean is_first_opening = row->label == SAFEGUARD_LABEL_OPENING && !has_opening;
+
+      begin_row (&self, i);
+      /* The first opening balance has no rows to add up. */
+      if (is_undated_money (row) && !is_first_opening)
+        {
+          guint n_parts = judge_undated (&self, i, &book);
+
+          if (n_parts == 0)
+            return FALSE;
+          is_proved |= row->label == SAFEGUARD_LABEL_ORDINARY && n_parts > 1;
+        }
+      else if (safeguard_money_label_is_total (row->label))
+        {
+          judge_total (&self, i);
+          /* This table has other totals, so it is enough to equal one row. */
+          row->is_in_doubt &= !row->is_equal;
+        }
+      if (row->role == SAFEGUARD_ROW_PAYMENT
+          && (is_first_opening || !safeguard_money_label_is_balance (row->label)))
+        add_to_sum (&book, row);
+      has_opening |= is_first_opening;
+      end_row (&self, row);
+    }
+
+  return is_proved;
+}
+
+gboolean
+safeguard_money_rows_find_undated_sums (SafeguardMoneyRow *rows, guint n_rows)
+{
+  g_autofree SafeguardMoneyRow *tried = g_new (SafeguardMoneyRow, n_rows);
+
+  for (int is_upwards = FALSE; is_upwards <= TRUE && n_rows > 0; is_upwards++)
+    if (read_undated (memcpy (tried, rows, n_rows * sizeof *rows), n_rows, is_upwards))
+      {
+        memcpy (rows, tried, n_rows * sizeof *rows);
+        return TRUE;
+      }
+
+  return FALSE;
+}
+
 /* --- balances */
 
 /* The rows so far. */
@@ -250,12 +370,6 @@ typedef struct
   gboolean has_payments;
   SafeguardDayNumber last_day; /* of a payment */
 } Book;
-
-static double
-get_net (const SafeguardMoneyRow *row)
-{
-  return (double)row->in - (double)row->out;
-}
 
 static void
 end_page (Book *self, double balance)

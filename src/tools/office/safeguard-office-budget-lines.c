@@ -17,6 +17,7 @@ typedef struct
   const char *section;
   guint unclosed; /* the first line since the last total of income or spending */
   gboolean starts_group;
+  gboolean is_in_footer; /* the rows since a final total or a balance have only been reserves */
 } Reader;
 
 gboolean
@@ -132,6 +133,7 @@ start_section (Reader *self, const char *name)
       self->unclosed = self->lines->len;
     }
   self->section = name;
+  self->is_in_footer = FALSE;
   self->starts_group = TRUE;
 }
 
@@ -239,6 +241,9 @@ read_total (Reader *self, SafeguardBudgetLine *line)
   gboolean is_whole = safeguard_office_find_section_side (line->label) != SAFEGUARD_SIDE_UNKNOWN;
 
   line->is_total = TRUE;
+  self->is_in_footer
+      = (is_whole || *line->label == '\0' || safeguard_office_says ("sum-of", line->label))
+        && !safeguard_office_begins ("sub-total", line->label);
   if (side != SAFEGUARD_SIDE_UNKNOWN)
     close_section (self, side);
   /* What follows all the income is spending, and what follows all the spending is not known. */
@@ -255,6 +260,47 @@ is_confirmed_line (const Reader *self, const char *label)
   const char *mapped = safeguard_office_get_mapped (self->office, "money", label);
 
   return mapped != NULL && *label != '\0' && strcmp (mapped, "nothing") != 0;
+}
+
+/* "Gross expenditure" is the total of the spending above it. In a summary, there is none. */
+static gboolean
+is_gross_total (const Reader *self, const char *label)
+{
+  if (!safeguard_office_mentions ("gross", label)
+      || safeguard_office_find_section_side (label) != SAFEGUARD_SIDE_SPENDING)
+    return FALSE;
+
+  const char *breakdown = safeguard_office_print (self->office, "%s and its breakdown", label);
+
+  if (g_strcmp0 (safeguard_office_get_mapped (self->office, "money", breakdown), "both") == 0)
+    return FALSE;
+  SAFEGUARD_OFFICE_FOREACH (SafeguardBudgetLine, line, self->lines)
+    if (!line->is_total && !line->is_balance
+        && (line->side == SAFEGUARD_SIDE_SPENDING
+            || (line->side == SAFEGUARD_SIDE_UNKNOWN && !line->may_be_spending
+                && safeguard_office_find_side (line->label) != SAFEGUARD_SIDE_INCOME
+                && !safeguard_office_names_contributor (self->office, line->label))))
+      return TRUE;
+
+  return FALSE;
+}
+
+/* For a line that mentions reserves or an opening balance. If it may be under spending, it keeps
+ * its section's side until the whole table has been read. */
+static void
+set_aside (const Reader *self, SafeguardBudgetLine *line)
+{
+  gboolean follows_lines
+      = !line->starts_group && self->lines->len > 0
+        && g_array_index (self->lines, SafeguardBudgetLine, self->lines->len - 1).side
+               != SAFEGUARD_SIDE_MEMO;
+
+  line->may_be_spending = !self->is_in_footer && has_amount (self->table, line->row)
+                          && (self->side == SAFEGUARD_SIDE_SPENDING
+                              || (self->side == SAFEGUARD_SIDE_UNKNOWN
+                                  && (follows_lines || !line->is_brought_forward)));
+  if (!line->may_be_spending)
+    line->side = SAFEGUARD_SIDE_MEMO;
 }
 
 static void
@@ -285,7 +331,7 @@ read_row (Reader *self, guint r)
   line.starts_group = self->starts_group;
   self->starts_group = FALSE;
   if (line.is_brought_forward)
-    line.side = SAFEGUARD_SIDE_MEMO;
+    set_aside (self, &line);
   else if (may_be_sum
            && (words == SAFEGUARD_LABEL_CLOSING || words == SAFEGUARD_LABEL_BALANCE
                || safeguard_office_mentions ("balance", label)
@@ -294,6 +340,8 @@ read_row (Reader *self, guint r)
                    && is_difference_of_totals (self, row))))
     {
       line.is_balance = TRUE;
+      self->is_in_footer
+          = self->side == SAFEGUARD_SIDE_UNKNOWN || words != SAFEGUARD_LABEL_ORDINARY;
       self->side = SAFEGUARD_SIDE_UNKNOWN;
     }
   else if (*label == '\0' || (may_be_sum && safeguard_office_mentions ("sum-of", label))
@@ -310,10 +358,12 @@ read_row (Reader *self, guint r)
       start_section (self, label);
       return;
     }
+  else if (may_be_sum && is_gross_total (self, label))
+    read_total (self, &line);
   else if (names_reserves (label))
     {
       line.is_from_reserves = self->side == SAFEGUARD_SIDE_INCOME;
-      line.side = SAFEGUARD_SIDE_MEMO;
+      set_aside (self, &line);
     }
   else if (mentions_in_kind (self->table, row)
            || safeguard_office_mentions ("in-kind", self->section))
@@ -321,6 +371,8 @@ read_row (Reader *self, guint r)
       line.is_in_kind = TRUE;
       line.side = SAFEGUARD_SIDE_MEMO;
     }
+  else
+    self->is_in_footer = FALSE;
   line.is_contribution = safeguard_office_mentions ("contribution", self->section)
                          && !safeguard_office_mentions ("other-income", label);
   self->starts_group = line.is_total || line.is_balance;
@@ -460,10 +512,50 @@ may_be_balance (const Reader *self, const SafeguardBudgetLine *line)
 }
 
 static void
+ask_if_spent (Reader *self, const SafeguardBudgetLine *line)
+{
+  static const char *const choices[][2] = {{"money that was spent", "spending"},
+                                           {"a transfer or a balance, so leave it out", "nothing"},
+                                           {"a balance brought forward from last year", "first"}};
+  SafeguardOffice *office = self->office;
+  g_autoptr (GPtrArray) answers = g_ptr_array_new ();
+
+  for (guint i = 0; i < (line->is_brought_forward ? 3 : 2); i++)
+    {
+      g_ptr_array_add (answers, (gpointer)choices[i][0]);
+      g_ptr_array_add (answers, (gpointer)safeguard_office_print (
+                                    office, "money %s = %s",
+                                    safeguard_office_key (office, line->label), choices[i][1]));
+    }
+  safeguard_office_ask_about_money (
+      office, safeguard_office_place (&(SafeguardOfficeLine){office, self->table, line->row}, NULL),
+      safeguard_office_print (
+          office,
+          "The budget line '%s' may be %s, but it is under spending. I counted it. What is it?",
+          line->label, line->is_brought_forward ? "an opening balance" : "a transfer of reserves"),
+      answers);
+}
+
+static void
 settle_line (Reader *self, SafeguardBudgetLine *line, gboolean follows_income)
 {
   const char *mapped = safeguard_office_get_mapped (self->office, "money", line->label);
 
+  if (line->may_be_spending)
+    {
+      SafeguardBudgetSide side = line->side != SAFEGUARD_SIDE_UNKNOWN
+                                     ? line->side
+                                     : find_own_side (self, line, follows_income);
+      gboolean is_opening = line->is_brought_forward && g_strcmp0 (mapped, "first") == 0;
+      gboolean is_spending = side == SAFEGUARD_SIDE_SPENDING && !is_opening;
+
+      if (is_spending && mapped == NULL)
+        ask_if_spent (self, line);
+      line->side = is_spending ? SAFEGUARD_SIDE_SPENDING : SAFEGUARD_SIDE_MEMO;
+      line->is_brought_forward &= !is_spending;
+      if (is_opening)
+        return;
+    }
   if (mapped != NULL)
     {
       line->is_contribution = strcmp (mapped, "contribution") == 0;

@@ -69,6 +69,10 @@ gboolean safeguard_office_is_hidden (const SafeguardOfficeTable *table,
                                      const SafeguardOfficeRow *row);
 /* If hidden rows have money, asks whether they count, and removes them if they do not. */
 void safeguard_office_check_hidden_rows (SafeguardOffice *self, SafeguardOfficeTable *table);
+/* Finds a ledger's rows that are marked as committed, budgeted or cancelled. */
+void safeguard_office_mark_unpaid_rows (SafeguardOfficeTable *table);
+/* Asks whether those rows count, and removes them unless they do. */
+void safeguard_office_check_unpaid_rows (SafeguardOffice *self, SafeguardOfficeTable *table);
 
 /* safeguard-office-ledger-sums.c */
 /* Fills in the amount, @has_side and any label that only the year knows. */
@@ -91,8 +95,9 @@ typedef struct
   const char *label;
   SafeguardBudgetSide side;
   gboolean is_total, is_balance, is_brought_forward, is_from_reserves, is_contribution, is_in_kind;
-  gboolean is_guessed;   /* nothing says which side it is on */
-  gboolean starts_group; /* it follows a heading or a total */
+  gboolean may_be_spending; /* it mentions reserves or an opening balance, among other lines */
+  gboolean is_guessed;      /* nothing says which side it is on */
+  gboolean starts_group;    /* it follows a heading or a total */
 } SafeguardBudgetLine;
 
 /* What each row with an amount is. (transfer full): of SafeguardBudgetLine */

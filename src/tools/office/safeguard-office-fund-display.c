@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Asks about money that a sheet shows in another unit, or hides. */
+/* Asks about money that a sheet shows in another unit, hides or marks as unpaid. */
 #include "safeguard-office-budget-private.h"
 
 #include <string.h>
+
+/* A longer text describes a payment. */
+#define MAX_MARK_LENGTH 12
 
 static gboolean
 has_amount (const SafeguardOfficeRow *row, const SafeguardOfficeColumn *column)
@@ -180,4 +183,79 @@ safeguard_office_check_hidden_rows (SafeguardOffice *self, SafeguardOfficeTable 
                                     "Some rows with money are hidden or filtered out, and I "
                                     "counted them. Do they belong to the fund?",
                                     answers);
+}
+
+/* --- unpaid rows */
+
+static gboolean
+is_unpaid_mark (const char *text, gboolean is_status)
+{
+  /* Every cell is tried, and most are amounts, dates or longer text. */
+  if (!g_ascii_isalpha (*text))
+    return FALSE;
+
+  return is_status
+             ? safeguard_office_begins ("unpaid-mark", text)
+             : strlen (text) <= MAX_MARK_LENGTH && safeguard_office_says ("unpaid-mark", text);
+}
+
+void
+safeguard_office_mark_unpaid_rows (SafeguardOfficeTable *table)
+{
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+    row->is_unpaid = is_unpaid_mark (row->section, FALSE);
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+    {
+      gboolean is_status = safeguard_office_column_is (column, "kind")
+                           || safeguard_office_mentions ("status-heading", column->heading);
+
+      SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+        row->is_unpaid |= is_unpaid_mark (safeguard_office_cell (row, column->index), is_status);
+    }
+}
+
+static void
+ask_about_unpaid_rows (SafeguardOffice *self, SafeguardCellPlace at, const char *subject)
+{
+  g_autoptr (GPtrArray) answers = g_ptr_array_new ();
+
+  g_ptr_array_add (answers, (gpointer) "no, leave them out");
+  g_ptr_array_add (answers,
+                   (gpointer)safeguard_office_print (self, "money %s = leave-out", subject));
+  g_ptr_array_add (answers, (gpointer) "yes, count them");
+  g_ptr_array_add (answers, (gpointer)safeguard_office_print (self, "money %s = read", subject));
+  safeguard_office_ask_about_money (self, at,
+                                    "Some rows are marked as committed, budgeted or cancelled, and "
+                                    "I left them out. Was that money paid?",
+                                    answers);
+}
+
+void
+safeguard_office_check_unpaid_rows (SafeguardOffice *self, SafeguardOfficeTable *table)
+{
+  const char *subject
+      = safeguard_office_print (self, "unpaid rows in %s", name_sheet (self, table->sheet));
+  const char *answer = safeguard_office_get_mapped (self, "money", subject);
+  gboolean needs_question = g_strcmp0 (answer, "leave out") != 0;
+  guint n_kept = 0;
+
+  if (g_strcmp0 (answer, "read") == 0)
+    return;
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+    {
+      SafeguardCellPlace at = {table->sheet->file, table->sheet->sheet, row->number};
+
+      if (!row->is_unpaid || !has_money (table, row))
+        {
+          g_array_index (table->rows, SafeguardOfficeRow, n_kept++) = *row;
+          continue;
+        }
+      safeguard_office_remark (
+          self, SAFEGUARD_YEAR_REMARK_READ_AS, at,
+          "this row is marked as committed, budgeted or cancelled, so it is not counted");
+      if (needs_question)
+        ask_about_unpaid_rows (self, at, subject);
+      needs_question = FALSE;
+    }
+  g_array_set_size (table->rows, n_kept);
 }

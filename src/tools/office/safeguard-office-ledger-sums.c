@@ -60,7 +60,8 @@ static SafeguardMoneyRow
 describe_row (const SafeguardOfficeLine *line, SafeguardLedgerDescribe describe, gpointer data)
 {
   const char *date = safeguard_office_get (line, "day");
-  SafeguardMoneyRow row = {.is_hidden = safeguard_office_is_hidden (line->table, line->row)};
+  SafeguardMoneyRow row = {.is_optional = line->row->is_unpaid
+                                          || safeguard_office_is_hidden (line->table, line->row)};
   const char *label = find_label (line->table, line->row, &row.label);
 
   /* "April total" is not a date. */
@@ -120,16 +121,78 @@ read_ledger (SafeguardOffice *office,
 static gboolean
 may_have_totals (const SafeguardOfficeTable *table)
 {
+  const SafeguardOfficeColumn *dates = safeguard_office_find_column (table, "day");
+
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
     {
       SafeguardMoneyLabel label;
 
       if (row->looks_like_sum || *find_label (table, row, &label) == '\0'
-          || safeguard_money_label_is_total (label))
+          || safeguard_money_label_is_total (label)
+          || (dates != NULL
+              && !safeguard_office_is_day (table->sheet->held,
+                                           safeguard_office_cell (row, dates->index))))
         return TRUE;
     }
 
   return FALSE;
+}
+
+/* --- a table's only total */
+
+static const char *
+get_label (const Ledger *self, guint i)
+{
+  SafeguardMoneyLabel unused;
+
+  return find_label (self->table, &g_array_index (self->table->rows, SafeguardOfficeRow, i),
+                     &unused);
+}
+
+/* Whether the dated row at @at, which adds up, may be a payment that does so by chance. */
+static gboolean
+may_be_payment (SafeguardOffice *office, const Ledger *self, guint at)
+{
+  const SafeguardMoneyRow *rows = &g_array_index (self->rows, SafeguardMoneyRow, 0);
+  const char *label = get_label (self, at), *key = safeguard_office_key (office, label);
+  const char *last_word = strrchr (key, ' ');
+  gboolean is_last = TRUE;
+
+  for (guint i = 0; i < self->rows->len; i++)
+    {
+      if (i != at && rows[i].label == rows[at].label
+          && safeguard_office_key (office, get_label (self, i)) == key)
+        return TRUE;
+      is_last &= i <= at || safeguard_money_label_is_balance (rows[i].label)
+                 || (rows[i].in == 0 && rows[i].out == 0);
+    }
+
+  gboolean ends_table = is_last && last_word != NULL && safeguard_office_says ("sum-of", last_word);
+  gboolean has_both_sides = rows[at].in != 0 && rows[at].out != 0;
+  /* "Total expenditure" and "Year to date" cannot name a supplier. */
+  gboolean names_only_sum = safeguard_office_find_section_side (label) != SAFEGUARD_SIDE_UNKNOWN
+                            || !safeguard_office_mentions ("sum-of", label);
+
+  return !ends_table && !has_both_sides && !names_only_sum;
+}
+
+/* A payment to "Total Training Ltd" can equal the rows above it, and the last "Payroll total" can
+ * equal what is left of a grant. */
+static void
+doubt_only_total (SafeguardOffice *office, const Ledger *self)
+{
+  SafeguardMoneyRow *rows = &g_array_index (self->rows, SafeguardMoneyRow, 0), *total = NULL;
+  guint n_totals = 0;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardMoneyRow, row, self->rows)
+    if (row->role == SAFEGUARD_ROW_TOTAL && row->is_equal && n_totals++ == 0)
+      total = row;
+  if (n_totals == 1 && total->day != 0 && total->label == SAFEGUARD_LABEL_NAMED_TOTAL
+      && may_be_payment (office, self, (guint)(total - rows)))
+    {
+      total->role = SAFEGUARD_ROW_PAYMENT;
+      total->is_in_doubt = TRUE;
+    }
 }
 
 /* --- what becomes of a row */
@@ -205,10 +268,11 @@ apply_roles (SafeguardOffice *office, const Ledger *self)
       SafeguardOfficeLine line = {office, self->table, from};
 
       /* Under spending, it may be the year's spending so far. A cash book may start overdrawn. */
-      if (row->role == SAFEGUARD_ROW_OPENING && row->in == 0)
+      if ((row->role == SAFEGUARD_ROW_OPENING && row->in == 0)
+          || (row->role == SAFEGUARD_ROW_REPEATED && row->may_be_spending && !row->is_equal))
         {
           row->role = SAFEGUARD_ROW_PAYMENT;
-          row->is_in_doubt = self->has_income;
+          row->is_in_doubt = self->has_income || row->may_be_spending;
         }
 
       SafeguardMoneyRole role = row->is_in_doubt ? settle_doubt (&line, row) : row->role;
@@ -237,9 +301,13 @@ safeguard_office_remove_totals (SafeguardOffice *self,
     return;
 
   g_auto (Ledger) ledger = read_ledger (self, table, describe, data);
+  SafeguardMoneyRow *rows = &g_array_index (ledger.rows, SafeguardMoneyRow, 0);
 
-  safeguard_money_rows_find_totals (&g_array_index (ledger.rows, SafeguardMoneyRow, 0),
-                                    ledger.rows->len);
+  if (!safeguard_money_rows_find_undated_sums (rows, ledger.rows->len))
+    {
+      safeguard_money_rows_find_totals (rows, ledger.rows->len);
+      doubt_only_total (self, &ledger);
+    }
   apply_roles (self, &ledger);
 }
 

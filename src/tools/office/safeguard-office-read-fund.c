@@ -7,7 +7,7 @@
 typedef struct
 {
   GHashTable *signs;    /* from a table to its Signs */
-  GHashTable *spent_on; /* purposes for which money went out */
+  GHashTable *spent_on; /* from each purpose for which money went out to the pence, as a double */
   /* Each row is read several times, so these keep what its words mean. */
   GHashTable *topics; /* from a table, and then a row's cells, to its Topics */
   GHashTable *sides;  /* from the address of a heading or title to its SafeguardBudgetSide */
@@ -18,9 +18,10 @@ typedef enum
   CONTRIBUTION = 1 << 0,
   BROUGHT_FORWARD = 1 << 1,
   REFUND = 1 << 2,
+  EARNINGS = 1 << 3,
   /* Only the column for the kind of row can give these. */
-  INCOME = 1 << 3,
-  SPENDING = 1 << 4,
+  INCOME = 1 << 4,
+  SPENDING = 1 << 5,
 
   ANY_INCOME = CONTRIBUTION | BROUGHT_FORWARD | INCOME,
 } Topics;
@@ -30,7 +31,7 @@ find_topics (const char *text, gboolean is_kind)
 {
   /* In the order of Topics. */
   static const char *const lists[]
-      = {"contribution", "brought-forward", "refund", "income", "spending"};
+      = {"contribution", "brought-forward", "refund", "earnings", "income", "spending"};
   guint found = 0;
   g_auto (SafeguardTokens) tokens;
 
@@ -199,6 +200,44 @@ check_direction (SafeguardOffice *self, SafeguardOfficeTable *table, const Readi
                                    "nothing says which rows are income and which are spending");
 }
 
+static gboolean
+has_clear_opening (const SafeguardOfficeLine *line, const char *field)
+{
+  return safeguard_money_label_read (safeguard_office_get (line, field)) == SAFEGUARD_LABEL_OPENING;
+}
+
+/* Whether a row such as "Opening event" has a word for an opening balance, although its heading or
+ * the sign of its amount makes it spending. */
+static gboolean
+is_opening_under_spending (const SafeguardOfficeLine *line, const Reading *reading)
+{
+  gint64 pence;
+
+  if (!mentions (line, reading, BROUGHT_FORWARD) || line->row->opens_on != 0
+      || mentions (line, reading, CONTRIBUTION | INCOME | SPENDING)
+      || !get_pence (line, "amount", &pence) || pence == 0)
+    return FALSE;
+
+  const Signs *signs = g_hash_table_lookup (reading->signs, line->table);
+  SafeguardBudgetSide side = find_side_above (line, reading);
+
+  if (side != SAFEGUARD_SIDE_UNKNOWN)
+    return side == SAFEGUARD_SIDE_SPENDING;
+
+  /* An overspend that was brought forward has the sign of spending too. */
+  return (pence < 0) != has_negative_income (signs) && !has_clear_opening (line, "party")
+         && !has_clear_opening (line, "purpose") && !has_clear_opening (line, "kind");
+}
+
+/* The pence that earlier rows spent for this row's purpose, or NULL if none did. */
+static double *
+find_spent (const SafeguardOfficeLine *line, const Reading *reading)
+{
+  return g_hash_table_lookup (
+      reading->spent_on,
+      safeguard_office_key (line->office, safeguard_office_get (line, "purpose")));
+}
+
 /* Returns whether the row is income. @pence is negative for a refund. */
 static gboolean
 read_direction (const SafeguardOfficeLine *line, const Reading *reading, gint64 *pence)
@@ -207,7 +246,7 @@ read_direction (const SafeguardOfficeLine *line, const Reading *reading, gint64 
 
   if (mentions (line, reading, SPENDING))
     return FALSE;
-  if (mentions (line, reading, ANY_INCOME))
+  if (mentions (line, reading, ANY_INCOME) && !is_opening_under_spending (line, reading))
     {
       *pence = is_ledger ? -*pence : *pence;
       return TRUE;
@@ -228,10 +267,7 @@ read_direction (const SafeguardOfficeLine *line, const Reading *reading, gint64 
                      : -*pence;
   /* Money received under a heading of spending is a credit note. */
   gboolean is_income
-      = spent < 0 && !mentions (line, reading, REFUND)
-        && !g_hash_table_contains (
-            reading->spent_on,
-            safeguard_office_key (line->office, safeguard_office_get (line, "purpose")));
+      = spent < 0 && !mentions (line, reading, REFUND) && find_spent (line, reading) == NULL;
 
   *pence = is_income ? -spent : spent;
 
@@ -281,7 +317,13 @@ read_amount (const SafeguardOfficeLine *line,
   if (marked != SAFEGUARD_SIDE_UNKNOWN)
     *pence = (marked == SAFEGUARD_SIDE_INCOME) == *is_income ? ABS (*pence) : -ABS (*pence);
   if (!*is_income && *purpose != '\0')
-    g_hash_table_add (reading->spent_on, (gpointer)purpose);
+    {
+      double *spent = g_hash_table_lookup (reading->spent_on, purpose);
+
+      if (spent == NULL)
+        g_hash_table_insert (reading->spent_on, (gpointer)purpose, spent = g_new0 (double, 1));
+      *spent += (double)*pence;
+    }
 
   return field;
 }
@@ -316,9 +358,29 @@ describe_row (const SafeguardOfficeLine *line, SafeguardMoneyRow *row, gpointer 
   row->has_side
       = !g_str_equal (field, "amount")
         || (signs->has_positive && signs->has_negative && !safeguard_office_has (line, "kind"));
-  if (is_income && !row->is_presumed && !safeguard_money_label_is_total (row->label)
-      && row->label != SAFEGUARD_LABEL_CLOSING && mentions (line, reading, BROUGHT_FORWARD))
+  row->may_be_spending = g_str_equal (field, "amount") && is_opening_under_spending (line, reading);
+  if ((is_income || row->may_be_spending) && !row->is_presumed
+      && !safeguard_money_label_is_total (row->label) && row->label != SAFEGUARD_LABEL_CLOSING
+      && mentions (line, reading, BROUGHT_FORWARD))
     row->label = SAFEGUARD_LABEL_OPENING;
+}
+
+/* Whether @pence that came in are a refund of spending. A column headed "Credit" has those as well
+ * as income, but one headed "Income" says what its rows are. */
+static gboolean
+is_credited_refund (const SafeguardOfficeLine *line, const Reading *reading, gint64 pence)
+{
+  const double *spent = find_spent (line, reading);
+  gboolean reverses_spending
+      = spent != NULL && (double)pence <= *spent && !mentions (line, reading, EARNINGS);
+
+  return pence > 0 && (mentions (line, reading, REFUND) || reverses_spending)
+         && line->row->opens_on == 0 && !mentions (line, reading, CONTRIBUTION | BROUGHT_FORWARD)
+         && safeguard_office_find_side (safeguard_office_get (line, "kind"))
+                != SAFEGUARD_SIDE_INCOME
+         && find_side_above (line, reading) != SAFEGUARD_SIDE_INCOME
+         && safeguard_office_mentions ("credit-heading",
+                                       safeguard_office_find_column (line->table, "in")->heading);
 }
 
 static gboolean
@@ -337,6 +399,11 @@ read_entry (SafeguardOfficeLine *line, gpointer reading)
     return safeguard_office_lacks (line, "amount", "amount");
   if (g_str_equal (field, "in") && get_spending_beside (line, &spent.pence))
     g_array_append_val (line->office->records->entries, spent);
+  else if (g_str_equal (field, "in") && is_credited_refund (line, reading, entry.pence))
+    {
+      is_income = FALSE;
+      entry.pence = -entry.pence;
+    }
   if (line->row->opens_on != 0
       || (entry.pence == 0 && is_income && mentions (line, reading, BROUGHT_FORWARD)))
     {
@@ -418,7 +485,9 @@ select_rows (SafeguardOffice *self, Reading *reading)
   for (guint i = 0; i < self->tables->len; i++)
     if (safeguard_office_table_is (self->tables->pdata[i], "fund"))
       {
+        safeguard_office_mark_unpaid_rows (self->tables->pdata[i]);
         safeguard_office_remove_totals (self, self->tables->pdata[i], describe_row, reading);
+        safeguard_office_check_unpaid_rows (self, self->tables->pdata[i]);
         safeguard_office_check_hidden_rows (self, self->tables->pdata[i]);
         safeguard_office_check_fund_years (self, self->tables->pdata[i]);
       }
@@ -444,7 +513,7 @@ void
 safeguard_office_read_fund (SafeguardOffice *self)
 {
   g_autoptr (GHashTable) signs = g_hash_table_new_full (NULL, NULL, NULL, g_free);
-  g_autoptr (GHashTable) spent_on = g_hash_table_new (NULL, NULL);
+  g_autoptr (GHashTable) spent_on = g_hash_table_new_full (NULL, NULL, NULL, g_free);
   g_autoptr (GArray) sources = g_array_new (FALSE, FALSE, sizeof (SafeguardFundSource));
   g_autoptr (GHashTable) topics
       = g_hash_table_new_full (NULL, NULL, NULL, (GDestroyNotify)g_hash_table_unref);
