@@ -6,6 +6,7 @@
 #include "safeguard-clock-private.h"
 #include "safeguard-lazy-table-private.h"
 #include "safeguard-next-step-private.h"
+#include "safeguard-plain-notes-private.h"
 #include "safeguard-plan-outcomes-private.h"
 #include "safeguard-recommendations-private.h"
 
@@ -84,6 +85,8 @@ take_step (const SafeguardPlan *plan, GPtrArray *offered, const char *act)
                                            ? safeguard_step_done_describe (plan)
                                            : result->kind->describe (&result->context, act, NULL);
 
+  if (fields == NULL && safeguard_plain_notes_include (result->kind, &result->context, act))
+    fields = safeguard_plain_notes_describe ();
   if (fields == NULL)
     return NULL;
   safeguard_result_add_step (result, offered, fields, NULL);

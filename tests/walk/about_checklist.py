@@ -54,6 +54,8 @@ def recording_a_checklist_item_completes_it(history: History) -> Faults:
     for item in history.result.checklist:
         is_single = sum((other.act, other.subject) == (item.act, item.subject)
                         for other in history.result.checklist) == 1
+        if item.id.startswith('spend-grant@') and item.act == 'note':
+            continue  # Only a correction ends this task. The note records the check.
         if item.state in OPEN and is_single and item.act not in (None, 'facts', 'note-reviewed', *RECURRING):
             try:
                 after = do_item(history.later(1), item)
