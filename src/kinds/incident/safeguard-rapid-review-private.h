@@ -76,6 +76,8 @@ typedef struct
   GListModel *citations;  /* of the rule, or NULL */
 } SafeguardImmediateAction;
 
+typedef struct _SafeguardSharedActions SafeguardSharedActions;
+
 /* It borrows the events from the result's history. */
 typedef struct
 {
@@ -94,6 +96,7 @@ typedef struct
   GPtrArray *stray_signers;       /* the SafeguardOrganisations that signed for nobody */
   SafeguardEvent *last_sign_off;  /* the one that completed them, or NULL */
   GHashTable *done;               /* from the key of an action to the event that says it is done */
+  SafeguardSharedActions *shared; /* those that several owners have in the same words */
 } SafeguardRapidReview;
 
 /* Whether the record has any event that the rules alone do not deal with. */
@@ -111,6 +114,8 @@ SafeguardEvent *safeguard_rapid_review_find (const SafeguardRapidReview *self, c
  * report as a repeat. */
 gboolean safeguard_rapid_review_is_revision (const SafeguardRapidReview *self,
                                              SafeguardEvent *event);
+/* The words of the immediate action that @event agrees, or NULL if it agrees none. */
+const char *safeguard_event_get_agreed_action (SafeguardEvent *event, SafeguardReviews *reviews);
 /* How the words or the id of an action are compared. (transfer full) */
 char *safeguard_immediate_action_make_key (const char *text);
 
