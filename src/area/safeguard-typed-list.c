@@ -5,24 +5,27 @@
 
 #include "safeguard-organisation-private.h"
 #include "safeguard-policy-private.h"
+#include "safeguard-tokens-private.h"
 
 /* Two parts are often one name, such as "Leeds City Council, Housing". */
 #define MIN_ORGANISATIONS_IN_LIST 3
 /* Longer runs of parts are not compared with the record's names. */
 #define MAX_PARTS_IN_NAME 8
+/* These divide a list of organisations more surely than a comma does. */
+#define BREAKS ";\n"
 
-/* The text between two commas that could divide the list. */
+/* The text between two marks that could divide the list. */
 typedef struct
 {
   const char *start, *end;
-  gboolean ends_item; /* no space follows its comma, or it is the last */
+  gboolean ends_item; /* no space follows its mark, or it is the last */
 } Part;
 
 typedef struct
 {
   const SafeguardContext *context;
   const SafeguardField *field;
-  GHashTable *known; /* the record's values that have a comma, in lower case */
+  GHashTable *known; /* the record's values that have a comma or a break, in lower case */
   GPtrArray *items;
   gboolean is_guess;
 } Reading;
@@ -35,13 +38,30 @@ lists_organisations (const SafeguardField *field)
   return g_strv_contains (names, field->name);
 }
 
+static gboolean
+may_be_divided (const SafeguardField *field, const char *text)
+{
+  return strpbrk (text, lists_organisations (field) ? "," BREAKS : ",") != NULL
+         && text[strspn (text, ", \t\r\n")] != '\0';
+}
+
 gboolean
 safeguard_typed_list_applies (const SafeguardField *field, const SafeguardNode *value)
 {
   gboolean is_list = field->type == SAFEGUARD_FIELD_CHOICES || field->type == SAFEGUARD_FIELD_TEXTS;
+  gboolean has_mark = FALSE;
 
-  return is_list && value->kind == SAFEGUARD_NODE_SCALAR && strchr (value->text, ',') != NULL
-         && value->text[strspn (value->text, ", \t\r\n")] != '\0';
+  if (is_list && value->kind == SAFEGUARD_NODE_SCALAR)
+    return may_be_divided (field, value->text);
+  if (!is_list || value->kind != SAFEGUARD_NODE_LIST || !lists_organisations (field))
+    return FALSE;
+  SAFEGUARD_NODE_FOREACH (item, value)
+    if (item->kind == SAFEGUARD_NODE_SCALAR)
+      has_mark |= may_be_divided (field, item->text);
+    else if (!safeguard_value_is_empty (item))
+      return FALSE;
+
+  return has_mark;
 }
 
 static guint
@@ -64,10 +84,10 @@ has_unclosed_bracket (const char *text)
   return depth > 0;
 }
 
-/* A comma between digits or inside brackets never divides a list. Brackets do not count if one is
- * left open, because it would swallow the rest. (transfer full) */
+/* Divides @text at any of @marks, but not between digits or inside brackets. Brackets do not count
+ * if one is left open, because it would swallow the rest. (transfer full) */
 static GArray *
-find_parts (const char *text)
+find_parts (const char *text, const char *marks)
 {
   gboolean brackets_count = !has_unclosed_bracket (text);
   GArray *parts = g_array_new (FALSE, FALSE, sizeof (Part));
@@ -80,7 +100,7 @@ find_parts (const char *text)
 
       if (brackets_count)
         depth = follow_brackets (depth, *at);
-      if (*at == ',' && depth == 0 && !is_between_digits)
+      if (strchr (marks, *at) != NULL && depth == 0 && !is_between_digits)
         {
           gboolean has_space = g_unichar_isspace (g_utf8_get_char (at + 1));
 
@@ -89,7 +109,7 @@ find_parts (const char *text)
         }
     }
   g_array_append_vals (parts, &(Part){start, at, TRUE}, 1);
-  /* A comma at the end of the text divides nothing. */
+  /* A mark at the end of the text divides nothing. */
   while (parts->len > 1)
     {
       const Part *last = &g_array_index (parts, Part, parts->len - 1);
@@ -113,7 +133,7 @@ dup_text (const Part *first, const Part *last)
 static void
 add_known (Reading *self, const char *text)
 {
-  if (text != NULL && strchr (text, ',') != NULL)
+  if (text != NULL && strpbrk (text, "," BREAKS) != NULL)
     g_hash_table_add (self->known, g_strstrip (g_utf8_strdown (text, -1)));
 }
 
@@ -175,9 +195,23 @@ names_organisation (const Reading *self, const char *name)
 {
   g_autoptr (SafeguardOrganisation) who
       = safeguard_organisation_resolve (safeguard_policy_peek_actors (self->context->policy), name);
-  gboolean is_recognised = who->is_listed || who->kind != NULL || who->common != NULL;
+  g_autoptr (GPtrArray) words = safeguard_tokens_new (name);
+  gboolean is_recognised
+      = who->is_listed || who->kind != NULL || who->common != NULL
+        || (words->len > 1 && safeguard_tokens_end_in (words, SAFEGUARD_TOKEN_ENDING));
 
   return is_recognised && !who->is_only_place;
+}
+
+static char *
+dup_name (const Part *part, gboolean is_last)
+{
+  char *name = dup_text (part, part);
+
+  if (is_last && g_str_has_prefix (name, "and "))
+    memmove (name, name + strlen ("and "), strlen (name) - strlen ("and ") + 1);
+
+  return name;
 }
 
 /* Reads @n parts with a comma and a space between them, as one item or as several. */
@@ -190,10 +224,8 @@ read_spaced_parts (Reading *self, const Part *parts, guint n)
 
   for (guint i = 0; i < n && (are_choices || are_organisations); i++)
     {
-      char *name = dup_text (&parts[i], &parts[i]);
+      char *name = dup_name (&parts[i], i == n - 1);
 
-      if (i == n - 1 && g_str_has_prefix (name, "and "))
-        memmove (name, name + strlen ("and "), strlen (name) - strlen ("and ") + 1);
       g_ptr_array_add (names, name);
 
       gboolean is_choice = safeguard_field_has_choice (self->field, name);
@@ -206,6 +238,90 @@ read_spaced_parts (Reading *self, const Part *parts, guint n)
     g_ptr_array_extend_and_steal (self->items, g_steal_pointer (&names));
   else
     g_ptr_array_add (self->items, dup_text (&parts[0], &parts[n - 1]));
+}
+
+static void
+read_commas (Reading *self, const char *text)
+{
+  g_autoptr (GArray) divided = find_parts (text, ",");
+  g_autoptr (GArray) parts = join_known_names (self, divided);
+
+  for (guint first = 0, i = 0; i < parts->len; i++)
+    if (g_array_index (parts, Part, i).ends_item)
+      {
+        read_spaced_parts (self, &g_array_index (parts, Part, first), i - first + 1);
+        first = i + 1;
+      }
+  self->is_guess |= lists_organisations (self->field) && has_unclosed_bracket (text);
+}
+
+/* Whether each item from @first on names an organisation. A job title alone does not, and nor does
+ * the last word of "Oak Primary School" on a line of its own. */
+static gboolean
+are_all_organisations (const Reading *self, guint first)
+{
+  gboolean may_continue = FALSE;
+
+  for (guint i = first; i < self->items->len; i++)
+    {
+      const char *name = self->items->pdata[i];
+      g_autoptr (GPtrArray) words = safeguard_tokens_new (name);
+
+      if (may_continue && safeguard_tokens_are_all (words, SAFEGUARD_TOKEN_TYPE))
+        return FALSE;
+      may_continue = safeguard_tokens_end_in (words, SAFEGUARD_TOKEN_DESCRIPTIVE)
+                     && safeguard_tokens_end_in (words, SAFEGUARD_TOKEN_ENDING);
+      if (!safeguard_field_has_choice (self->field, name)
+          && (safeguard_tokens_are_all (words, SAFEGUARD_TOKEN_TITLE)
+              || !names_organisation (self, name)))
+        return FALSE;
+    }
+
+  return TRUE;
+}
+
+static void
+read_text (Reading *self, const char *text)
+{
+  g_autoptr (GArray) divided = find_parts (text, lists_organisations (self->field) ? BREAKS : "");
+  g_autoptr (GArray) parts = join_known_names (self, divided);
+  guint first = self->items->len;
+
+  if (parts->len > 1)
+    {
+      for (guint i = 0; i < parts->len; i++)
+        {
+          g_autofree char *part = dup_name (&g_array_index (parts, Part, i), i == parts->len - 1);
+
+          if (*part != '\0')
+            read_commas (self, part);
+        }
+      if (self->items->len > first && are_all_organisations (self, first))
+        return;
+      g_ptr_array_set_size (self->items, (int)first);
+      self->is_guess = TRUE;
+    }
+  read_commas (self, text);
+}
+
+/* An item of a real list is one name, unless it is clearly several. */
+static void
+read_item (Reading *self, const char *text)
+{
+  guint first = self->items->len;
+  gboolean was_guess = self->is_guess;
+
+  if (may_be_divided (self->field, text))
+    read_text (self, text);
+
+  gboolean is_several = self->items->len - first >= MIN_ORGANISATIONS_IN_LIST
+                        && are_all_organisations (self, first);
+
+  self->is_guess = was_guess || is_several;
+  if (is_several)
+    return;
+  g_ptr_array_set_size (self->items, (int)first);
+  g_ptr_array_add (self->items, g_strdup (text));
 }
 
 static gboolean
@@ -228,27 +344,23 @@ store_items (const SafeguardField *field,
 gboolean
 safeguard_typed_list_store (const SafeguardContext *context,
                             const SafeguardField *field,
-                            const char *text,
+                            const SafeguardNode *value,
                             SafeguardJson *json,
                             gboolean *is_guess,
                             GError **error)
 {
   g_autoptr (GHashTable) known = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   g_autoptr (GPtrArray) items = g_ptr_array_new_with_free_func (g_free);
-  g_autoptr (GArray) divided = find_parts (text);
   Reading self = {context, field, known, items, FALSE};
 
   collect_known (&self);
-
-  g_autoptr (GArray) parts = join_known_names (&self, divided);
-
-  for (guint first = 0, i = 0; i < parts->len; i++)
-    if (g_array_index (parts, Part, i).ends_item)
-      {
-        read_spaced_parts (&self, &g_array_index (parts, Part, first), i - first + 1);
-        first = i + 1;
-      }
-  *is_guess = self.is_guess || (lists_organisations (field) && has_unclosed_bracket (text));
+  if (value->kind == SAFEGUARD_NODE_SCALAR)
+    read_text (&self, value->text);
+  else
+    SAFEGUARD_NODE_FOREACH (item, value)
+      if (!safeguard_value_is_empty (item))
+        read_item (&self, item->text);
+  *is_guess = self.is_guess;
 
   return store_items (field, items, json, error);
 }

@@ -7,14 +7,15 @@
  * name means. */
 typedef struct _SafeguardRoster SafeguardRoster;
 
-/* How far to go. Each includes the ones before it. */
+/* How far to go. Each includes the ones before it, except where it says. */
 typedef enum
 {
   SAFEGUARD_MATCH_SPELLING,
   SAFEGUARD_MATCH_NAME,       /* any name of the same organisation */
   SAFEGUARD_MATCH_SHORTENING, /* or initials. This and the rest are loose */
-  SAFEGUARD_MATCH_RETURN,     /* by role, if one name is a general word */
-  SAFEGUARD_MATCH_PAYMENT,    /* also one board for another, and a department for its council */
+  SAFEGUARD_MATCH_ROLE,       /* by role, if one name is a general word */
+  SAFEGUARD_MATCH_RETURN,     /* the same, but one organisation never answers for a name with two */
+  SAFEGUARD_MATCH_PAYMENT,    /* by role, one board for another, or a department for its council */
 } SafeguardRosterMatch;
 
 SafeguardRoster *safeguard_roster_new (void);

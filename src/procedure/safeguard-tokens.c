@@ -223,6 +223,12 @@ safeguard_tokens_are_all (const GPtrArray *words, guint classes)
   return safeguard_tokens_count (words, classes) == words->len;
 }
 
+gboolean
+safeguard_tokens_end_in (const GPtrArray *words, guint classes)
+{
+  return words->len > 0 && safeguard_token_is (words->pdata[words->len - 1], classes);
+}
+
 void
 safeguard_tokens_remove (GPtrArray *words, guint classes)
 {

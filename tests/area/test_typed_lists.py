@@ -25,6 +25,10 @@ def list_notices(record):
     return [notice for notice in record.evaluate().summary.notices if "'agencies'" in notice]
 
 
+def count_overdue(record, act='return-received'):
+    return sum(item.act == act and item.state == 'overdue' for item in record.evaluate().checklist)
+
+
 class TypedListTest(unittest.TestCase):
     def test_a_comma_with_no_space_divides_a_list(self):
         for text, names in (('Oak School,Elm School', ['Oak School', 'Elm School']),
@@ -53,24 +57,60 @@ class TypedListTest(unittest.TestCase):
     def test_one_reply_leaves_the_other_returns_overdue(self):
         record = request_returns('Oak School, Elm School, Ash School')
         record.add('return-received', at='2026-10-20', by='Oak School')
-        self.assertEqual(sum(item.act == 'return-received' and item.state == 'overdue'
-                             for item in record.evaluate().checklist), 2)
+        self.assertEqual(count_overdue(record), 2)
+
+    def test_semicolons_and_line_breaks_divide_organisations(self):
+        schools = ['Oak School', 'Elm School', 'Ash School']
+        for text, names in (('Oak School; Elm School; Ash School', schools), ('Oak School;Elm School;', schools[:2]),
+                            ('Oak School\r\n\r\nElm School\r\n', schools[:2]),
+                            ('Oak School;\nElm School; and Ash School', schools),
+                            ('Oak School,Elm School; Ash School', schools),
+                            ('Oak School; Elm Primary', ['Oak School', 'Elm Primary']),
+                            ('Oak School; police', ['Oak School', 'police']),
+                            ('Oak School (north; south); GP', ['Oak School (north; south)', 'GP'])):
+            record = request_returns(text)
+            self.assertEqual((stored(record, 'agencies'), list_notices(record)), (names, []))
+            record.add('return-received', at='2026-10-20', by='Oak School')
+            self.assertEqual(count_overdue(record), len(names) - 1)
+
+    def test_semicolons_divide_a_dispute_but_not_an_agenda(self):
+        dispute, meeting = AREA.create('dispute'), AREA.create('meeting')
+        dispute.add('raised', parties='school; local-authority')
+        meeting.add('planned', body='executive', date='2026-12-01', items='Police; health')
+        self.assertEqual(stored(dispute, 'parties'), ['school', 'local-authority'])
+        self.assertEqual(stored(meeting, 'items'), ['Police; health'])
+
+    def test_an_item_of_a_real_list_is_split_if_it_has_three_organisations(self):
+        names = ['Fern Nursery', 'Beech Academy', 'Holly College']
+        for mark in ', ', ',', '; ', '\n':
+            record = request_returns([mark.join(names), 'police'])
+            self.assertEqual(stored(record, 'agencies'), [*names, 'police'])
+            self.assertEqual(['4 names' in notice for notice in list_notices(record)], [True])
+            record.add('return-received', at='2026-10-20', by='Fern Nursery')
+            self.assertEqual(count_overdue(record), 3)
 
     def test_other_parts_stay_whole_and_the_summary_says_so(self):
         for text in ('Leeds City Council, Housing', 'Oak School, Elm School', 'Children, Schools and Families',
-                     'Bournemouth, Christchurch, and Poole Council', 'Blue Door, Harehills, Leeds'):
+                     'Bournemouth, Christchurch, and Poole Council', 'Blue Door, Harehills, Leeds',
+                     'Oak School; safeguarding lead', 'Oak School; Porchlight', 'Oak Primary\nSchool'):
             record = request_returns(text)
             self.assertEqual(stored(record, 'agencies'), [text])
             self.assertEqual(['one name' in notice for notice in list_notices(record)], [True])
 
     def test_a_real_list_and_a_name_that_the_record_has_stay_whole(self):
-        for name in 'Oak School,Elm Trust', 'Oak School, Elm School, Ash School':
+        for name in 'Oak School,Elm Trust', 'Oak School, Elm School', 'Blue Door, Harehills, Leeds':
             record = request_returns([name, 'police'])
             self.assertEqual(stored(record, 'agencies'), [name, 'police'])
             record.add('reminder-sent', agencies=name)
             self.assertEqual((stored(record, 'agencies'), list_notices(record)), ([name], []))
             record.add('reminder-sent', agencies=f'{name},police')
             self.assertEqual(stored(record, 'agencies'), [name, 'police'])
+
+    def test_two_names_in_an_item_of_a_real_list_stay_whole(self):
+        name = 'Oak School; Elm School'
+        record = request_returns([name])
+        record.add('reminder-sent', agencies=name)
+        self.assertEqual((stored(record, 'agencies'), list_notices(record)), ([name], []))
 
     def test_agenda_items_are_split_only_where_there_is_no_space(self):
         for text, items in (('Budget,Audit', ['Budget', 'Audit']), ('Approve £1,200pa', None),
@@ -96,6 +136,60 @@ class TypedListTest(unittest.TestCase):
     def test_a_stored_record_does_not_change(self):
         text = request_returns(['Oak School,Elm School']).to_json()
         self.assertEqual(AREA.load(text).to_json(), text)
+
+
+class JoinedNamesTest(unittest.TestCase):
+    JOINED = ('Oak Nursery and Elm School', 'Oak Nursery & Elm School', 'Oak Nursery, Elm School',
+              'Oak Nursery / Elm Primary', 'Oak Nursery; Porchlight', 'Oak Nursery and police',
+              'Oak Nursery (north) and Elm School', 'Oak Nursery, Elm School, Porchlight',
+              'Oak Nursery and Elmshire NHS Trust', 'Oak Nursery and Oak Park Nursery')
+
+    def count_missing(self, asked, by):
+        record = AREA.create('incident')
+        record.add('authority-aware', at='2026-11-02')
+        record.add('facts', at='2026-11-02', child_seriously_harmed=True, abuse_or_neglect_known_or_suspected=True,
+                   in_area=True)
+        record.add('notification-sent', at='2026-11-02')
+        record.add('information-requested', at='2026-11-02', agencies=[asked], due='2026-11-09')
+        record.add('information-received', at='2026-11-03', by=by)
+        return count_overdue(record, 'information-received')
+
+    def test_a_shortening_does_not_answer_for_a_second_organisation(self):
+        for asked in self.JOINED:
+            with self.subTest(asked):
+                self.assertEqual((self.count_missing(asked, 'Oak Nursery'), self.count_missing(asked, asked)), (1, 0))
+
+    def test_one_force_does_not_answer_for_two(self):
+        for asked in 'West Yorkshire Police; Kent Police', 'Kent Police and West Yorkshire Police':
+            for by in 'West Yorkshire Police', 'Kent Police', 'police':
+                self.assertEqual(self.count_missing(asked, by), 1, (asked, by))
+
+    def test_an_audit_rejects_that_return(self):
+        record = request_returns(['Oak Nursery and Elm School'])
+        with self.assertRaises(Error) as caught:
+            record.add('return-received', at='2026-10-20', by='Oak Nursery')
+        self.assertEqual((caught.exception.code, count_overdue(record)), ('unknown-actor', 1))
+
+    def test_a_shortening_answers_for_one_organisation(self):
+        for asked, by in (('Oak Nursery and Infant School', 'Oak Nursery'),
+                          ('Oak School, Old School Road', 'Oak School'), ('Headteacher, Oak School', 'school'),
+                          ('Devon and Cornwall Police', 'Devon & Cornwall Constabulary'),
+                          ('Safeguarding Unit, West Yorkshire Police', 'police'),
+                          ('West Yorkshire Police; safeguarding lead', 'police'),
+                          ('Oak Academy (Elm Academies)', 'Oak Academy'), ('Oak School; head of school', 'Oak School'),
+                          ('Oak Academy, Elm Academy Trust', 'Oak Academy'),
+                          ('Oak Hospital, Elmshire Hospitals NHS Trust', 'Oak Hospital'),
+                          ('Oak Surgery, Elmfield Health Centre', 'Oak Surgery'),
+                          ('St Peter and St Paul School', 'St Peter'), ('NHS Kent and Medway ICB', 'NHS Kent')):
+            with self.subTest(asked):
+                self.assertEqual(self.count_missing(asked, by), 0)
+
+    def test_a_shortening_still_pays_for_both(self):
+        fund = AREA.create('fund')
+        fund.add('pledged', at='2026-04-01', from_=self.JOINED[0], pence=900)
+        fund.add('due', at='2026-04-02', from_='Oak Nursery', pence=500)
+        fund.add('received', at='2026-05-01', from_='Oak Nursery', pence=500)
+        self.assertEqual(sum(row['unpaid'] or 0 for row in fund.evaluate().find_table('accounts').rows), 400)
 
 
 if __name__ == '__main__':
