@@ -174,6 +174,14 @@ is_key (const SafeguardOfficeTable *table,
   return (ref != NULL && ref->look.code > 0.7) || n_cells * 2 <= usual;
 }
 
+/* Records follow a heading such as "16 September 2025". A key may follow "Updated 3/3/26". */
+static gboolean
+is_dated_heading (const SafeguardOfficeTable *table, const char *section)
+{
+  return safeguard_office_is_day (table->sheet->held, section)
+         && !safeguard_office_mentions ("saved", section);
+}
+
 static void
 note_key (SafeguardOffice *self, const SafeguardOfficeTable *table, const SafeguardOfficeRow *row)
 {
@@ -228,6 +236,7 @@ safeguard_office_tidy_rows (SafeguardOffice *self, SafeguardOfficeTable *table)
           was_section = TRUE;
         }
       else if (above != NULL && table->kind != NULL && is_apart && !(is_money && n == 1)
+               && !(was_section && is_dated_heading (table, section))
                && is_key (table, row, n, usual))
         {
           if (!was_key)

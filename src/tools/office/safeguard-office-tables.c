@@ -418,6 +418,7 @@ scan (const Area *area, guint from, const GPtrArray *above)
   g_autoptr (GPtrArray) titles = g_ptr_array_new ();
   SafeguardOfficeTable *current = NULL;
   gboolean is_apart = TRUE;
+  gboolean ends_in_title = FALSE; /* the last row of @current is a title if a table follows it */
 
   for (guint i = 0; above != NULL && i < above->len; i++)
     g_ptr_array_add (titles, above->pdata[i]);
@@ -430,7 +431,12 @@ scan (const Area *area, guint from, const GPtrArray *above)
         continue;
 
       guint gap = n > 1 && is_apart && may_be_headings (area, r) ? find_gap (area, r) : 0;
+      SafeguardOfficeTable *table
+          = n > 1 && gap == 0 ? begin_table (area, r, current, is_apart, titles, &n_rows) : NULL;
 
+      if (ends_in_title && (gap != 0 || table != NULL))
+        g_array_set_size (current->rows, current->rows->len - 1);
+      ends_in_title = FALSE;
       if (gap != 0)
         {
           r = scan_both_sides (area, r, gap, titles) - 1;
@@ -438,10 +444,6 @@ scan (const Area *area, guint from, const GPtrArray *above)
           current = NULL;
           continue;
         }
-
-      SafeguardOfficeTable *table
-          = n > 1 ? begin_table (area, r, current, is_apart, titles, &n_rows) : NULL;
-
       if (table != NULL)
         {
           g_ptr_array_add (area->office->tables, table);
@@ -452,10 +454,12 @@ scan (const Area *area, guint from, const GPtrArray *above)
           continue;
         }
 
-      /* The text above headings is not a row of the previous table. */
-      gboolean is_title = n == 1 || current == NULL
-                          || (is_apart && r + 1 < area->to && follows_directly (area, r + 1)
-                              && is_clearly_headings (area, r + 1));
+      /* The text above headings is not a row of the previous table. One cell, such as the date of
+       * a meeting, heads a section and not a table. */
+      gboolean is_title
+          = n == 1 || current == NULL
+            || (is_apart && r + 1 < area->to && follows_directly (area, r + 1)
+                && count_cells (area, r + 1, NULL) > 1 && is_clearly_headings (area, r + 1));
 
       if (is_title)
         {
@@ -466,8 +470,9 @@ scan (const Area *area, guint from, const GPtrArray *above)
         }
       else
         g_ptr_array_set_size (titles, 0);
-      if (current != NULL && (n == 1 || !is_title))
+      if (current != NULL)
         g_array_append_vals (current->rows, get_row (area, r), 1);
+      ends_in_title = current != NULL && n > 1 && is_title;
       is_apart = is_title;
     }
 }
