@@ -421,7 +421,19 @@ class Registers(unittest.TestCase):
     def test_an_independent_member_is_not_from_the_agency_above(self):
         answer = self.read([f'Agency,Name,Role,{DATES}', 'Council,Jo Tarn,Director,Y,Y,N', ',Mo Vale,Manager,N,N,Y',
                             ',Ed Hay,Manager,N,N,N', 'Police,Al Reed,Inspector,Y,N,N', ',Di Fox,Lay member,Y,Y,Y'])
-        self.assertEqual(attendance(answer), {**self.EXPECTED, 'Independent members': (3, 3)})
+        self.assertEqual(attendance(answer), self.EXPECTED)
+
+    def test_an_independent_member_is_not_an_agency(self):
+        agencies = [f'Name,Organisation,{DATES}', 'Jo Tarn,Council,Y,Y,Y', 'Al Reed,Police,Y,N,N']
+        for post in 'Independent Chair', 'Independent Scrutineer', 'Lay member', 'Lay Members', 'Independent':
+            with self.subTest(post):
+                answer = self.read([*agencies, f'Di Fox,{post},Y,Y,Y'])
+                self.assertEqual(attendance(answer), self.EXPECTED)
+                self.assertEqual({(row['present'], row['expected']) for row in rows(answer, 'attendance')
+                                  if row['agency'] == 'All agencies'}, {(4, 6)})
+        for agency in 'Independent schools', 'NHS lay member':
+            self.assertEqual(attendance(self.read([*agencies, f'Di Fox,{agency},Y,Y,Y'])),
+                             {**self.EXPECTED, agency: (3, 3)})
 
     def test_lists_of_people(self):
         answer = self.read(['Date,Present,Apologies',

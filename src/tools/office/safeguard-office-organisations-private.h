@@ -13,5 +13,8 @@ const char *safeguard_office_name_organisation (SafeguardOffice *self,
                                                 const SafeguardOrganisation *who,
                                                 const char *file);
 void safeguard_office_free_organisations (SafeguardOffice *self);
-/* Removes the partnership itself from the registers. Call it once its name has been read. */
+/* Whether @title is that of an independent chair, a scrutineer or a lay member. */
+gboolean safeguard_office_is_independent_post (const char *title);
+/* Removes the partnership itself and its independent members from the agencies in the registers.
+ * Call it once its name has been read. */
 void safeguard_office_leave_out_staff (SafeguardOffice *self);

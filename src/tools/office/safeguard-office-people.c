@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Keeps the names of people in an attendance register from becoming groups or agencies. */
-#include "safeguard-office-private.h"
+#include "safeguard-office-organisations-private.h"
 
 #include <string.h>
 
@@ -245,8 +245,7 @@ name_independent_members (SafeguardOffice *self,
 {
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
     if (agency->index < row->n_cells && *row->cells[agency->index] == '\0'
-        && safeguard_office_begins (
-            "independent-role",
+        && safeguard_office_is_independent_post (
             safeguard_office_get (&(SafeguardOfficeLine){self, table, row}, "role")))
       row->cells[agency->index] = "Independent members";
 }

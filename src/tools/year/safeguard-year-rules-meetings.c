@@ -112,14 +112,11 @@ add_who_may_have_come (Draft *draft,
 }
 
 static gboolean
-add_who_came (Draft *draft,
-              SafeguardGovernance *governance,
-              const SafeguardYearMeeting *meeting,
-              GError **error)
+add_who_came (Draft *draft, SafeguardGovernance *governance, const GArray *seats, GError **error)
 {
-  for (guint i = 0; i < meeting->seats->len; i++)
+  for (guint i = 0; seats != NULL && i < seats->len; i++)
     {
-      const SafeguardYearSeat *seat = &g_array_index (meeting->seats, SafeguardYearSeat, i);
+      const SafeguardYearSeat *seat = &g_array_index (seats, SafeguardYearSeat, i);
 
       if (seat->presence >= SAFEGUARD_YEAR_PRESENCE_DEPUTY
           && !add_person (draft,
@@ -195,7 +192,8 @@ judge (const SafeguardYearAsked *asked,
   Draft draft = {record, body, date};
 
   if (record == NULL || !safeguard_area_record_import_written (record, write_opening, &draft, error)
-      || !add_who_came (&draft, governance, meeting, error))
+      || !add_who_came (&draft, governance, meeting->seats, error)
+      || !add_who_came (&draft, governance, meeting->independent_seats, error))
     return 0;
 
   SafeguardQuorate quorate
