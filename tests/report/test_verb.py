@@ -50,6 +50,44 @@ class VerbTest(unittest.TestCase):
         self.assertEqual(done.returncode, 0, done.stderr)
         return ' '.join(done.stdout.split()), (self.home / f'{year}.html').read_text(encoding='utf-8')
 
+    def test_a_general_word_names_a_partners_section(self):
+        self.write('agencies.csv', 'Agency,Statutory partner\nLeicestershire Police,Yes\nRutland County Council,Yes\n'
+                                   'NHS Devon Integrated Care Board,Yes\nElm Academy,No\n')
+        for name in 'police', 'council', 'health', 'school':
+            self.write(f'{name}.txt', f'Words in the {name} file.')
+        parts, page = self.answer()[1], self.page()[1]
+        for name, section in (('police', 'leicestershire-police'), ('council', 'rutland-county-council'),
+                              ('health', 'nhs-devon-integrated-care-board')):
+            self.assertIsNone(parts[section]['owed_by'])
+            self.assertIn(f'Words in the {name} file.', page)
+        self.assertNotIn('Words in the school file.', page)
+
+    def test_police_names_the_only_force(self):
+        (self.office / 'figures.csv').unlink()
+        self.write('actions.csv', FILES['actions.csv'].replace('Police', 'Leicestershire Police'))
+        self.write('police.txt', 'Words from a force.')
+        for others, is_used in (('Office of the Police and Crime Commissioner,No', True), ('Kent Police,No', False)):
+            with self.subTest(others):
+                self.write('agencies.csv', f'Agency,Statutory partner\nCouncil,Yes\n{others}\n')
+                self.assertEqual('leicestershire-police' in self.answer()[1], is_used)
+                self.assertEqual('Words from a force.' in self.page()[1], is_used)
+
+    def test_a_late_update_does_not_show_that_an_action_was_late(self):
+        for finished, update, expected in (('', '08/07/25 - reported complete', (0, 0, 1)),
+                                           ('', 'Completed 08/07/25', (0, 0, 1)),
+                                           ('Yes', '08/07/25 - done', (0, 0, 1)),
+                                           ('', '30/06/25 - done', (1, 1, 0)),
+                                           ('20/06/2025', '08/07/25 - done', (1, 1, 0)),
+                                           ('02/07/2025', '08/07/25 - done', (1, 0, 0))):
+            with self.subTest(finished=finished, update=update):
+                self.write('actions.csv', 'Ref,Action,Owner,Raised,Due,Date completed,Update,Status\n'
+                                          f'A1,Share it,Police,13/05/2025,30/06/2025,{finished},{update},Closed\n'
+                                          'A2,Run a survey,Police,13/05/2025,,01/07/2025,,Closed\n')
+                counts = self.answer()[0]['actions_by_source']['all']
+                self.assertEqual(counts['done'], 2)
+                self.assertEqual(tuple(counts.get(name) or 0 for name in (
+                    'done_with_a_due_day', 'done_in_time', 'done_timing_unknown')), expected)
+
     def test_no_spelling_of_an_incident_reaches_the_page(self):
         self.write('incidents.csv', 'Ref,Became aware,Notified,Rapid review sent\n'
                                     'Baby Quill (SI2),02/06/2025,04/06/2025,20/06/2025\n'

@@ -202,6 +202,9 @@ read_action (SafeguardOfficeLine *line, gpointer origins)
   action.is_dropped = ending == SAFEGUARD_ENDING_DROPPED;
   action.has_end_date
       = action.ended > SAFEGUARD_SOME_DAY && *safeguard_office_get (line, "finished") != '\0';
+  /* An update is often dated at the next meeting, so it does not show that the work was late. */
+  action.is_timing_unknown = !action.is_dropped && action.due != 0 && action.ended > action.due
+                             && safeguard_office_get_end (line, "finished") <= SAFEGUARD_SOME_DAY;
   action.has_end_status = action.ended != 0
                           && safeguard_office_says (action.is_dropped ? "dropped" : "done",
                                                     safeguard_office_get (line, "status"));

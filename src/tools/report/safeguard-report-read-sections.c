@@ -9,6 +9,7 @@
 #include "safeguard-ledger-private.h"
 #include "safeguard-office-report-files-private.h"
 #include "safeguard-office-words-private.h"
+#include "safeguard-organisation-private.h"
 #include "safeguard-report-labels-private.h"
 #include "safeguard-report-outline-private.h"
 
@@ -122,11 +123,82 @@ to_file_stem (const char *name)
   return to_stem (typed);
 }
 
+/* The only one of @agencies that a general word for a safeguarding partner can mean, as "police"
+ * means "Leicestershire Police". Otherwise NULL. */
+static const char *
+find_by_general_word (const GPtrArray *agencies, const char *stem)
+{
+  static const char *const kinds[][2] = {{"police", SAFEGUARD_ROLE_POLICE},
+                                         {"council", SAFEGUARD_ROLE_COUNCIL},
+                                         {"health", SAFEGUARD_ROLE_HEALTH}};
+  const char *kind = NULL, *found = NULL;
+  guint n_found = 0;
+
+  for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
+    kind = strcmp (stem, kinds[i][0]) == 0 ? kinds[i][1] : kind;
+  if (kind == NULL)
+    return NULL;
+  for (guint i = 0; i < agencies->len; i++)
+    {
+      g_autoptr (SafeguardOrganisation) who
+          = safeguard_organisation_resolve (NULL, agencies->pdata[i]);
+
+      if (safeguard_organisation_is_kind (who, kind) && n_found++ == 0)
+        found = agencies->pdata[i];
+    }
+
+  return n_found == 1 ? found : NULL;
+}
+
+/* The agency that a file is named after; or NULL. */
+static const char *
+find_agency (const SafeguardReportMaking *self, const char *stem)
+{
+  g_autoptr (GPtrArray) agencies = safeguard_year_find_owners (self->records);
+
+  for (guint i = 0; i < agencies->len; i++)
+    {
+      g_autofree char *its = to_stem (agencies->pdata[i]);
+
+      if (strcmp (its, stem) == 0)
+        return agencies->pdata[i];
+    }
+
+  /* An area has one police force, but "health" could be any of its trusts. */
+  return strcmp (stem, SAFEGUARD_ROLE_POLICE) == 0 ? find_by_general_word (agencies, stem) : NULL;
+}
+
+/* The section that a file is named after, or NULL if the report does not have it yet. */
+static SafeguardReportSection *
+find_section (const SafeguardReportMaking *self, const char *stem)
+{
+  SafeguardReportSection *section = safeguard_report_find_section (self->report, stem);
+
+  if (section != NULL)
+    return section;
+
+  g_autoptr (GPtrArray) partners = g_ptr_array_new ();
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearAgency, agency, self->records->agencies)
+    if (agency->is_statutory)
+      g_ptr_array_add (partners, (char *)agency->name);
+
+  const char *partner = find_by_general_word (partners, stem);
+
+  /* Another agency may have that very name, and its own section. */
+  if (partner == NULL
+      || (strcmp (stem, SAFEGUARD_ROLE_POLICE) != 0 && find_agency (self, stem) != NULL))
+    return NULL;
+
+  return add_agency (self->report, partner);
+}
+
 /* Reports a section's file that could not be opened or was read as a table, because its text is not
  * used. */
 static void
-note_mistaken (SafeguardYearlyReport *report)
+note_mistaken (const SafeguardReportMaking *self)
 {
+  SafeguardYearlyReport *report = self->report;
   g_autoptr (GHashTable) told = g_hash_table_new (g_str_hash, g_str_equal);
 
   for (guint i = 0; i < report->records->remarks->len; i++)
@@ -138,7 +210,7 @@ note_mistaken (SafeguardYearlyReport *report)
         continue;
 
       g_autofree char *small = g_ascii_strdown (one->at.file, -1), *stem = to_file_stem (small);
-      const SafeguardReportSection *section = safeguard_report_find_section (report, stem);
+      const SafeguardReportSection *section = find_section (self, stem);
 
       if (section != NULL && section->is_written && g_str_has_suffix (small, ".txt"))
         safeguard_report_note (report, one->at.file,
@@ -157,24 +229,7 @@ safeguard_report_add_agencies (const SafeguardReportMaking *self)
       if (one->is_statutory)
         add_agency (self->report, one->name);
     }
-  note_mistaken (self->report);
-}
-
-/* The agency that a file is named after; or NULL. */
-static const char *
-find_agency (const SafeguardReportMaking *self, const char *stem)
-{
-  g_autoptr (GPtrArray) agencies = safeguard_year_find_owners (self->records);
-
-  for (guint i = 0; i < agencies->len; i++)
-    {
-      g_autofree char *its = to_stem (agencies->pdata[i]);
-
-      if (strcmp (its, stem) == 0)
-        return agencies->pdata[i];
-    }
-
-  return NULL;
+  note_mistaken (self);
 }
 
 /* The folder may also have documents that are unrelated to the report. */
@@ -319,15 +374,16 @@ read_section (SafeguardYearlyReport *report,
 
 /* NULL if the report has no such section, and cannot have one. */
 static SafeguardReportSection *
-find_or_add_section (SafeguardYearlyReport *report, const char *id)
+find_or_add_section (const SafeguardReportMaking *self, const char *id)
 {
+  SafeguardYearlyReport *report = self->report;
   const SafeguardOutlineEntry *entry = safeguard_report_find_outline_entry (id);
 
   if (entry != NULL && entry->kind == SAFEGUARD_OUTLINE_OPTIONAL
       && safeguard_report_find_section (report, id) == NULL)
     safeguard_report_add_written (report, entry->id, entry->title, entry->author);
 
-  return safeguard_report_find_section (report, id);
+  return find_section (self, id);
 }
 
 void
@@ -338,7 +394,7 @@ safeguard_report_take_writing (const SafeguardReportMaking *self,
 {
   SafeguardYearlyReport *report = self->report;
   g_autofree char *stem = to_file_stem (name);
-  SafeguardReportSection *section = find_or_add_section (report, stem);
+  SafeguardReportSection *section = find_or_add_section (self, stem);
   const char *agency = section != NULL ? section->agency : find_agency (self, stem);
 
   if (section == NULL && agency == NULL)
