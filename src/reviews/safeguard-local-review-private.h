@@ -28,6 +28,8 @@ struct _SafeguardLocalReview
   SafeguardDayNumber planned_on; /* when that plan was made */
   SafeguardDayNumber appointed;  /* the current reviewer */
   SafeguardDayNumber checked;    /* when the last of the answers changed */
+  SafeguardDayNumber began;      /* the further review, whether local or of another type */
+  SafeguardDayNumber reported;   /* when that review had its findings */
   SafeguardAnswer answers[SAFEGUARD_N_REVIEWER_QUESTIONS];
   SafeguardActionPlan *plan;
   gboolean has_immediate_action;   /* one that was agreed to keep a child safe is not done */
@@ -51,6 +53,8 @@ gboolean safeguard_review_ruling_awaits_publication (SafeguardReviewRuling *self
 gboolean safeguard_review_ruling_is_under_way (SafeguardReviewRuling *self);
 /* Whether the record shows that nothing is left to do except the actions. */
 gboolean safeguard_review_ruling_has_only_actions_left (SafeguardReviewRuling *self);
+/* Whether the last sign-off would have closed the review, but no action came from its findings. */
+gboolean safeguard_review_ruling_has_only_early_actions (SafeguardReviewRuling *self);
 /* The timescale for publishing the local review, or NULL. Borrowed. */
 SafeguardClock *safeguard_review_ruling_find_publication (SafeguardReviewRuling *self);
 /* If the report is withheld before it is written, the timescale for publishing it becomes one for

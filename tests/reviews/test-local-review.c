@@ -523,7 +523,9 @@ test_not_finished_early (void)
   assert_headline (local, "2027-01-05", SAFEGUARD_URGENCY_BY, "13 May 2027");
   add (local, "report-sent-before-publication", "2027-05-04", NULL);
   add (local, "local-review-published", "2027-05-20", NULL);
-  g_assert_true (is_closed (local, "2027-05-20"));
+  g_assert_false (is_closed (local, "2027-05-20"));
+  add (local, "review-closed", "2027-05-21", NULL);
+  g_assert_true (is_closed (local, "2027-05-21"));
 
   agree_two (closed);
   add (closed, "review-closed", "2026-12-01", NULL);

@@ -156,6 +156,62 @@ class EarlyActions(unittest.TestCase):
                 self.assertEqual(find(follow(area, *NO_REVIEW, *ACTIONS), step).state, 'not-recorded')
 
 
+class ActionsBeforeFindings(unittest.TestCase):
+    """Someone must act on a further review's own findings (Working Together 2023, paragraph 367)."""
+    PUBLISHED = ['review-written', 'report-sent-before-publication', 'local-review-published']
+    REVIEWS = (LOCAL, PUBLISHED), (LEARNING, ['learning-review-completed'])
+
+    @staticmethod
+    def agree(action='A1'):
+        return 'action-agreed', {'action': action, 'what': 'Brief the duty team', 'owner': 'health'}
+
+    @staticmethod
+    def finish(action='A1'):
+        return [(event, {'action': action}) for event in ('action-completed', 'action-signed-off')]
+
+    def test_they_do_not_close_the_review(self):
+        for (*decided, begun), ending in self.REVIEWS:
+            for entries in ([self.agree(), begun, *self.finish(), *ending],
+                            [self.agree(), begun, *ending, *self.finish()],
+                            [begun, self.agree(), *self.finish(), *ending],
+                            [self.agree(), begun, self.agree('A2'), *self.finish('A2'), *ending, *self.finish()]):
+                for area in YEARS:
+                    with self.subTest(area=area, entries=entries):
+                        result = follow(area, *decided, *entries)
+                        self.assertEqual(result.status, 'open')
+                        self.assertTrue(open_ids(result))
+                        self.assertEqual(follow(area, *decided, *entries, 'review-closed').status, 'closed')
+
+    def test_an_action_from_the_findings_does(self):
+        for review, (first, *rest) in self.REVIEWS:
+            for entries in ([first, *rest, self.agree(), *self.finish()],
+                            [first, self.agree(), *self.finish(), *rest],
+                            [self.agree(), first, *rest, *self.finish()],
+                            [self.agree('A2'), *self.finish('A2'), first, *rest, self.agree(), *self.finish()]):
+                with self.subTest(entries=entries):
+                    self.assertEqual(follow('durham', *review, *entries).status, 'closed')
+
+    def test_a_review_begins_no_earlier_than_its_decision(self):
+        result = follow('durham', *NO_REVIEW, self.agree(), 'learning-review-decided', 'learning-review-completed',
+                        *self.finish())
+        self.assertEqual(result.status, 'open')
+
+    def test_the_date_of_an_import_is_ignored(self):
+        imported = 'imported', {'stage': 'publication'}
+        result = follow('durham', self.agree(), imported, *self.PUBLISHED[1:], *self.finish())
+        self.assertEqual(result.status, 'closed')
+
+    def test_closing_is_offered_with_no_rapid_review(self):
+        for start in ([('imported', {'stage': 'local-review'})],
+                      [('facts', {'child-died': False, 'child-seriously-harmed': False}), 'local-review-commissioned']):
+            with self.subTest(start=start):
+                entries = *start, self.agree(), *self.finish(), *self.PUBLISHED
+                self.assertEqual(open_ids(follow('durham', *entries)), {'review-closed'})
+                result = follow('durham', *entries, 'review-closed')
+                self.assertEqual(result.status, 'closed')
+                self.assertNotIn('act-out-of-order', [finding.code for finding in result.findings])
+
+
 class EarlyWithholding(unittest.TestCase):
     """Working Together 2023, paragraphs 358 to 365."""
     WITHHELD = [*LOCAL, 'publication-withheld']
