@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Lets a module put off the move that an act makes, until other work has ended. */
+/* Lets a module put off the move that an act makes, and keep each act with its own round of work.
+ */
 #pragma once
 
 #include "safeguard-procedure-private.h"
@@ -12,6 +13,16 @@ typedef struct
                      const SafeguardProcedure *procedure,
                      const SafeguardActRule *act,
                      const guint *counts);
+  /* The ids of the earlier acts that do not count for the work that @act is about to begin, or
+   * NULL.
+   */
+  const char *const *(*list_outdated) (const SafeguardProcedure *procedure,
+                                       const SafeguardActRule *act,
+                                       const guint *counts);
+  /* Whether @act only finishes work that has been replaced, if it follows such a decision. */
+  gboolean (*is_left_over) (const SafeguardProcedure *procedure,
+                            const SafeguardActRule *act,
+                            const guint *counts);
 } SafeguardActWaits;
 
 /* Whether @act has happened in @record, and is waiting. */

@@ -83,7 +83,9 @@ typedef struct
   gboolean escalation_guessed; /* only the words of a note suggest the last escalation */
   gboolean stage_failed;       /* those words say that a stage ended without agreement */
   SafeguardHolds holds;
-  GHashTable *replaced; /* from an event that no longer applies to the event that replaced it */
+  /* From an event that no longer applies to the event that replaced it. An event that only finishes
+   * replaced work leads to itself. */
+  GHashTable *replaced;
 } SafeguardProgress;
 
 /* Replays the events up to @at in date order. G_MAXINT64 means all. The record has already checked

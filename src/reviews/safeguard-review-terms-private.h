@@ -32,6 +32,13 @@ gboolean safeguard_review_act_waits (SafeguardRecord *review,
                                      const SafeguardProcedure *procedure,
                                      const SafeguardActRule *act,
                                      const guint *counts);
+/* These two complete a review's SafeguardActWaits. */
+const char *const *safeguard_review_list_outdated (const SafeguardProcedure *procedure,
+                                                   const SafeguardActRule *act,
+                                                   const guint *counts);
+gboolean safeguard_review_act_is_left_over (const SafeguardProcedure *procedure,
+                                            const SafeguardActRule *act,
+                                            const guint *counts);
 gboolean safeguard_incident_facts_have_state (const SafeguardFacts *facts, const char *name);
 /* The name and wording of the timescale for a report that is withheld before it is written. */
 const SafeguardNode *safeguard_review_peek_withheld_wording (void);

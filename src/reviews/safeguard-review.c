@@ -55,7 +55,9 @@ safeguard_review_copy_as_known (SafeguardRecord *record, GDateTime *known)
 static void
 safeguard_review_class_init (SafeguardReviewClass *klass)
 {
-  static const SafeguardActWaits wait_rule = {safeguard_review_act_waits};
+  static const SafeguardActWaits wait_rule
+      = {safeguard_review_act_waits, safeguard_review_list_outdated,
+         safeguard_review_act_is_left_over};
 
   safeguard_act_waits_register (G_TYPE_FROM_CLASS (klass), &wait_rule);
   ((SafeguardRecordClass *)klass)->copy_as_known = safeguard_review_copy_as_known;

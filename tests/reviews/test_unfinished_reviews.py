@@ -9,6 +9,8 @@ import safeguard
 CHESHIRE = 'cheshire-west-and-chester'
 # A year in which each area's own document applies. Durham has only the national rules.
 YEARS = {'durham': 2026, 'stockport': 2021, CHESHIRE: 2021, 'salford': 2023}
+# The packs of version 1.12. In the oldest packs, one decision does not replace another.
+PIN = '2027.01.07'
 HARM = 'facts', {'child-seriously-harmed': True, 'abuse-or-neglect-known-or-suspected': True, 'in-area': True}
 MET = ['authority-aware', HARM, *(('immediate-action-done', {'action': action})
                                   for action in ('other-children', 'strategy-discussion')),
@@ -210,6 +212,45 @@ class ActionsBeforeFindings(unittest.TestCase):
                 result = follow('durham', *entries, 'review-closed')
                 self.assertEqual(result.status, 'closed')
                 self.assertNotIn('act-out-of-order', [finding.code for finding in result.findings])
+
+
+class LaterReview(unittest.TestCase):
+    REPLACED = [*LEARNING, 'local-review-decided', 'local-review-commissioned']
+
+    def test_the_family_is_invited_to_each_review(self):
+        """Working Together 2023, paragraph 358."""
+        for entries in ([*MET, 'family-engaged', *LOCAL[-3:]], [*MET, 'family-engaged', *LOCAL[-2:]],
+                        [*LEARNING, 'family-engaged', *self.REPLACED[-2:]]):
+            for area in YEARS:
+                for pin in None, PIN:
+                    with self.subTest(area=area, pin=pin, entries=entries):
+                        self.assertIn('family-engaged', open_ids(follow(area, *entries, pin=pin)))
+                        result = follow(area, *entries, 'family-engaged', pin=pin)
+                        self.assertEqual(find(result, 'family-engaged').done, date(YEARS[area], 2, len(entries) + 2))
+
+    def test_the_family_is_invited_only_once(self):
+        for entries in ([*LOCAL[:-2], 'family-engaged', *LOCAL[-2:]], [*LOCAL, 'family-engaged', 'local-review-decided'],
+                        [('imported', {'stage': 'publication'}), 'family-engaged', 'local-review-published']):
+            with self.subTest(entries=entries):
+                self.assertEqual(find(follow('durham', *entries), 'family-engaged').state, 'done')
+
+    def test_finishing_the_replaced_review_leaves_the_local_one(self):
+        for area in YEARS:
+            for pin in None, PIN:
+                with self.subTest(area=area, pin=pin):
+                    before = follow(area, *self.REPLACED, pin=pin)
+                    after = follow(area, *self.REPLACED, 'learning-review-completed', pin=pin)
+                    self.assertLessEqual(open_ids(before) | {'review-written', 'actions-completed'}, open_ids(after))
+                    self.assertEqual(find(after, 'learning-review-completed').state, 'done')
+                    # The decision is on 11 February.
+                    self.assertEqual(find(after, 'local-review-published').due, date(YEARS[area], 8, 11))
+
+    def test_a_new_decision_still_calls_it_off(self):
+        for entry in 'learning-review-decided', 'learning-review-commissioned':
+            with self.subTest(entry):
+                result = follow('durham', *self.REPLACED, entry, 'learning-review-completed')
+                self.assertEqual(find(result, 'local-review-published').state, 'not-needed')
+                self.assertEqual(result.review.stage, 'learning-and-actions')
 
 
 class EarlyWithholding(unittest.TestCase):
