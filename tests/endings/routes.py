@@ -28,6 +28,7 @@ INCIDENTS = [
     (f'{LOCAL}; local-review-commissioned; {EARLY_ACTIONS}', {}),
     (f'{LEARNING}; learning-review-commissioned; {EARLY_ACTIONS}', {}),
     (f'{LOCAL}; publication-withheld', {}),
+    (f'{LOCAL}; local-review-commissioned; review-written', None),
     (f'{NO_HARM}; learning-review-decided', None),
     (f'{NO_HARM}; local-review-decided', None),
     (f'{NO_REVIEW}; panel-answered outcome=disagrees; local-review-decided', None),

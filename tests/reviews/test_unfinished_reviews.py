@@ -293,6 +293,50 @@ class EarlyWithholding(unittest.TestCase):
                 result = follow(area, *self.WITHHELD, entry)
                 self.assertIn(find(result, 'review-written').state, ('not-recorded', 'not-needed'))
 
+    def test_the_review_can_still_be_called_off(self):
+        for review, task in (LOCAL, 'review-written'), (LEARNING, 'learning-review-completed'):
+            for area in YEARS:
+                for pin in None, PIN:
+                    with self.subTest(area=area, pin=pin, task=task):
+                        result = follow(area, *review, 'publication-withheld', 'no-review-decided', pin=pin)
+                        usual = follow(area, *review, 'learning-shared', 'no-review-decided', pin=pin)
+                        self.assertEqual(find(result, task).state, 'not-needed')
+                        self.assertEqual(open_ids(result), open_ids(usual))
+
+    def test_it_cannot_be_called_off_once_the_report_is_written(self):
+        result = follow('durham', *self.WITHHELD, 'review-written', 'no-review-decided')
+        self.assertIn('report-sent-before-publication', open_ids(result))
+
+
+class WithheldDraft(unittest.TestCase):
+    """Working Together 2023, paragraphs 358 to 360."""
+    WITHHELD = [*LOCAL, 'review-written', 'publication-withheld']
+    STEPS = ('durham', 'local-review-signed-off'), ('durham', 'report-shared-with-family'), (CHESHIRE, 'report-endorsed')
+
+    def test_its_steps_stay_until_they_are_done_or_the_review_is_closed(self):
+        for area, step in self.STEPS:
+            for later, state in (([], 'due'), (['report-sent-before-publication'], 'due'), ([step], 'done'),
+                                 (['report-sent-before-publication', 'review-closed'], 'not-recorded')):
+                for pin in None, PIN:
+                    with self.subTest(step=step, later=later, pin=pin):
+                        self.assertEqual(find(follow(area, *self.WITHHELD, *later, pin=pin), step).state, state)
+
+    def test_they_have_no_date_that_counts_back_from_publication(self):
+        result = follow('durham', *self.WITHHELD, wait=200)
+        self.assertEqual([find(result, step).due for _, step in self.STEPS[:2]], [None, None])
+
+
+class Reviewer(unittest.TestCase):
+    def test_commissioning_does_not_show_independence(self):
+        answers = dict.fromkeys(('involved-in-case', 'works-for-agency', 'conflict-of-interest'), False)
+        for area in YEARS:
+            for appointment in [], ['reviewer-appointed']:
+                with self.subTest(area=area, appointment=appointment):
+                    entries = *LOCAL[:-1], *appointment, 'local-review-commissioned'
+                    self.assertIn('reviewer-checked', open_ids(follow(area, *entries)))
+                    result = follow(area, *entries, ('reviewer-checked', answers))
+                    self.assertEqual(find(result, 'reviewer-checked').state, 'done')
+
 
 if __name__ == '__main__':
     unittest.main()
