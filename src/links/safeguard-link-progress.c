@@ -26,6 +26,31 @@ is_restarted (SafeguardLinkedRecord *incident, SafeguardEvent *end)
   return FALSE;
 }
 
+/* Whether @end finishes a learning review that a local review had replaced by then. */
+static gboolean
+is_left_over (SafeguardLinkedRecord *incident, SafeguardEvent *end)
+{
+  const GPtrArray *events = safeguard_linked_record_get_events (incident);
+  SafeguardDayNumber learning = 0, local = 0;
+
+  if (!safeguard_link_rules_have ("review", "ends-learning", safeguard_event_get_event_type (end)))
+    return FALSE;
+  for (guint i = 0; i < events->len; i++)
+    {
+      const char *type = safeguard_event_get_event_type (events->pdata[i]);
+      SafeguardDayNumber day = safeguard_event_get_day_number (events->pdata[i]);
+
+      if (day > safeguard_event_get_day_number (end))
+        continue;
+      if (safeguard_link_rules_have ("review", "starts-learning", type))
+        learning = MAX (learning, day);
+      else if (safeguard_link_rules_have ("review", "starts-local", type))
+        local = MAX (local, day);
+    }
+
+  return learning != 0 && local > learning;
+}
+
 static void
 offer_end_of_review (SafeguardLink *self,
                      const SafeguardLinkedEntry *entry,
@@ -42,7 +67,8 @@ offer_end_of_review (SafeguardLink *self,
       = safeguard_linked_record_list_about (self->target, "review-ended", id);
   g_autoptr (GPtrArray) copies = safeguard_linked_record_list_copies (self->target, entry);
 
-  if (starts->len == 0 || (ends->len > 0 && copies->len == 0) || is_restarted (self->source, event))
+  if (starts->len == 0 || (ends->len > 0 && copies->len == 0) || is_restarted (self->source, event)
+      || is_left_over (self->source, event))
     return;
 
   SafeguardOffer *offer = safeguard_link_offer (self, entry, "review-ended", offers);

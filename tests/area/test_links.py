@@ -192,6 +192,15 @@ class OtherLinks(unittest.TestCase):
         self.assertEqual((fund.events[-1].type, str(fund.events[-1].day)), ('review-ended', JUNE))
         self.assertNotIn('family', fund.to_json())
 
+    def test_finishing_a_replaced_learning_review_does_not_end_the_local_one(self):
+        for first, second, expected in (('learning', 'local', []), ('local', 'learning', [('added', None)])):
+            fund, incident = AREA.create('fund'), start('incident', 'R1')
+            fund.add('review-started', at=APRIL, review='R1', pence=500000)
+            incident.add(f'{first}-review-decided', at=APRIL)
+            incident.add(f'{second}-review-decided', at=JUNE)
+            incident.add('learning-review-completed', at=JULY)
+            self.assertEqual(update(fund, incident), expected)
+
 
 if __name__ == '__main__':
     unittest.main()

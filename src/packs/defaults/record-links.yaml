@@ -41,4 +41,8 @@ duties:
 review:
   ends: [local-review-published, learning-review-completed, review-closed]
   restarts: [reopened, local-review-decided, learning-review-decided]
+  # Finishing a learning review does not end a local review that has replaced it.
+  starts-learning: [learning-review-decided, learning-review-commissioned]
+  ends-learning: [learning-review-completed]
+  starts-local: [local-review-decided, local-review-commissioned]
   completes-actions: actions-completed
