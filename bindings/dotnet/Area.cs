@@ -271,9 +271,17 @@ namespace Safeguard
 
             EndedUndone = Checklist.Where(one => ended.Contains(one.Id)).ToList();
             int i = 0;
+            var root = Members.Parse(Json);
+            var outcomes = root["outcomes"].OfType<XmlElement>().ToDictionary(Members.NameOf);
 
-            foreach (XmlElement item in Members.Parse(Json)["checklist"])
-                Checklist[i++].Fields = Members.ReadObject(item["fields"]);
+            foreach (XmlElement item in root["checklist"])
+            {
+                var task = Checklist[i++];
+
+                task.Fields = Members.ReadObject(item["fields"]);
+                task.Outcomes = outcomes.ContainsKey(task.Id)
+                    ? outcomes[task.Id].OfType<XmlElement>().Select(task.WithOutcome).ToList() : new List<ChecklistItem>();
+            }
         }
 
         /// <summary>Returns tables such as a concern's chronology.</summary>
@@ -329,10 +337,25 @@ namespace Safeguard
         /// <summary>The type of event that completes the item. Add it with Fields, and any others that it needs.</summary>
         [DataMember(Name = "act")] public string Act { get; private set; }
         public IDictionary<string, object> Fields { get; internal set; }
+
+        /// <summary>A copy of the task for each way in which it can turn out. It is empty if Act is the only way.</summary>
+        public IList<ChecklistItem> Outcomes { get; internal set; }
         [DataMember(Name = "subject")] public string Subject { get; private set; }
         [DataMember(Name = "started_by")] public string StartedBy { get; private set; }
         [DataMember(Name = "ended_by")] public string EndedBy { get; private set; }
         [DataMember(Name = "ended_because")] public string EndedBecause { get; private set; }
+
+        internal ChecklistItem WithOutcome(XmlElement outcome)
+        {
+            var copy = (ChecklistItem)MemberwiseClone();
+
+            copy.Act = outcome["act"].InnerText;
+            copy.Name = outcome["name"].InnerText;
+            copy.DoneLabel = outcome["done_label"].InnerText;
+            copy.Fields = Members.ReadObject(outcome["fields"]);
+            copy.Outcomes = new List<ChecklistItem>();
+            return copy;
+        }
 
         private static DateTime? ReadDate(string text)
         {
@@ -395,7 +418,12 @@ namespace Safeguard
 
         internal static IDictionary<string, object> ReadObject(XmlElement node)
         {
-            return node.OfType<XmlElement>().ToDictionary(one => one.HasAttribute("item") ? one.GetAttribute("item") : one.Name, Read);
+            return node.OfType<XmlElement>().ToDictionary(NameOf, Read);
+        }
+
+        internal static string NameOf(XmlElement member)
+        {
+            return member.HasAttribute("item") ? member.GetAttribute("item") : member.Name;
         }
 
         internal static object Read(XmlElement node)

@@ -1,10 +1,15 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 package safeguard;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.annotations.SerializedName;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -24,7 +29,24 @@ public final class AreaResult {
     }
 
     public List<ChecklistItem> checklist() {
-        return Arrays.asList(Area.GSON.fromJson(answer.get("checklist"), ChecklistItem[].class));
+        List<ChecklistItem> items = new ArrayList<>();
+
+        for (JsonElement task : answer.getAsJsonArray("checklist")) {
+            ChecklistItem item = Area.GSON.fromJson(task, ChecklistItem.class);
+            JsonArray outcomes = answer.getAsJsonObject("outcomes").getAsJsonArray(item.id);
+
+            for (JsonElement outcome : outcomes == null ? new JsonArray() : outcomes)
+                item.outcomes.add(readOutcome(task, outcome));
+            items.add(item);
+        }
+        return items;
+    }
+
+    private static ChecklistItem readOutcome(JsonElement task, JsonElement outcome) {
+        JsonObject copy = task.getAsJsonObject().deepCopy();
+
+        outcome.getAsJsonObject().entrySet().forEach(member -> copy.add(member.getKey(), member.getValue()));
+        return Area.GSON.fromJson(copy, ChecklistItem.class);
     }
 
     /** Returns the urgent or statutory tasks that ended without being done. The event "step-reopened" brings one back. */
@@ -148,7 +170,8 @@ public final class AreaResult {
         private String done;
         private boolean suggested;
         private String act;
-        private Map<String, String> fields;
+        private JsonObject fields;
+        private final transient List<ChecklistItem> outcomes = new ArrayList<>();
         private String subject;
         private String startedBy;
         private String endedBy;
@@ -171,7 +194,15 @@ public final class AreaResult {
         public boolean suggested() { return suggested; }
         /** The type of event that completes the item. Add it with fields(), and any others that it needs. */
         public String act() { return act; }
-        public Map<String, String> fields() { return fields; }
+        /** What the event is about. A list, such as "covers", has one value, which add() accepts as a string. */
+        public Map<String, String> fields() {
+            Map<String, String> values = new LinkedHashMap<>();
+
+            fields.entrySet().forEach(field -> values.put(field.getKey(), field.getValue().getAsString()));
+            return values;
+        }
+        /** A copy of the task for each way in which it can turn out. It is empty if act() is the only way. */
+        public List<ChecklistItem> outcomes() { return Collections.unmodifiableList(outcomes); }
         public String subject() { return subject; }
         public String startedBy() { return startedBy; }
         public String endedBy() { return endedBy; }

@@ -10,8 +10,11 @@ Values = Mapping[str, Any]
 def draw_field(name: str, schema: Values, value: Any, required: bool) -> str:
     """Draws one property of a step's schema. No choice is selected for the user."""
     is_list = schema['type'] == 'array'
-    chosen = [str(item) for item in value] if isinstance(value, list) else [str(value)] if value != '' else []
-    choices = {choice['enum'][0]: choice['title'] for choice in schema.get('items', schema).get('oneOf', [])}
+    offered = schema.get('items', schema).get('oneOf', [])
+    choices = {choice['enum'][0]: choice['title'] for choice in offered}
+    # A choice can be stored as any of its values. For example, "no" can be false.
+    chosen = [next((choice['enum'][0] for choice in offered if item in choice['enum']), str(item))
+              for item in (value if isinstance(value, list) else [value] if value != '' else [])]
     common = f'name="{escape(name)}{"[]" * is_list}"{" required" * required}'
     text = escape('\n'.join(chosen))
     if choices:

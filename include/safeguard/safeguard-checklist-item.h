@@ -97,5 +97,9 @@ SAFEGUARD_AVAILABLE_IN_1_4
 const char *safeguard_checklist_item_get_ended_by (SafeguardChecklistItem *self);
 SAFEGUARD_AVAILABLE_IN_1_4
 const char *safeguard_checklist_item_get_ended_because (SafeguardChecklistItem *self);
+SAFEGUARD_AVAILABLE_IN_1_13
+GVariant *safeguard_checklist_item_get_fields (SafeguardChecklistItem *self);
+SAFEGUARD_AVAILABLE_IN_1_13
+GListModel *safeguard_checklist_item_get_outcomes (SafeguardChecklistItem *self);
 
 G_END_DECLS

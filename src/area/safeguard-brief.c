@@ -227,7 +227,7 @@ safeguard_result_write_brief (SafeguardResult *self, SafeguardJson *json)
     self->kind->write_brief (self, json);
   safeguard_json_set_name (json, "summary");
   safeguard_summary_write (summary, json);
-  safeguard_json_add_list (json, "checklist", safeguard_result_get_checklist (self), write_item);
+  safeguard_json_add_list (json, "checklist", safeguard_result_peek_checklist (self), write_item);
   safeguard_json_add_list (json, "ended_undone", safeguard_result_get_ended_undone (self),
                            write_item);
   safeguard_json_end_object (json);

@@ -8,3 +8,5 @@
 void safeguard_plan_link_outcomes (const SafeguardPlan *plan, GPtrArray *steps);
 /* Writes the member "outcomes", with the choices for each open task that has more than one. */
 void safeguard_result_write_outcomes (SafeguardResult *result, SafeguardJson *json);
+/* Gives each open item its outcomes, unless that has been done. */
+void safeguard_result_add_outcomes (SafeguardResult *result);

@@ -160,6 +160,9 @@ describe_outcome (SafeguardResult *result, const Outcome *outcome, const Safegua
 
   parts.act = safeguard_next_step_get_act (outcome->step);
   parts.name = name != NULL ? name : safeguard_next_step_get_name (outcome->step);
+  /* The task's own label also says who or what it is about. */
+  if (item->subject == NULL || !g_str_equal (parts.act, item->act))
+    parts.done_label = parts.name;
   if (list != NULL)
     {
       parts.subject_field = g_intern_string (list);
@@ -183,40 +186,71 @@ describe_outcome (SafeguardResult *result, const Outcome *outcome, const Safegua
 }
 
 static void
-write_outcome (SafeguardResult *result,
-               const Outcome *outcome,
-               const SafeguardItemParts *item,
-               SafeguardJson *json)
+add_to_item (SafeguardResult *result, SafeguardChecklistItem *item, const SafeguardNode *rules)
 {
-  SafeguardItemParts parts = describe_outcome (result, outcome, item);
+  const SafeguardItemParts *task = safeguard_checklist_item_peek_parts (item);
+  g_autoptr (GArray) outcomes = list_outcomes (
+      task, rules, safeguard_list_peek_all (safeguard_result_get_next_steps (result)));
+  GPtrArray *items = g_ptr_array_new ();
+
+  for (guint i = 0; i < outcomes->len; i++)
+    {
+      SafeguardItemParts parts
+          = describe_outcome (result, &g_array_index (outcomes, Outcome, i), task);
+
+      g_ptr_array_add (items, safeguard_checklist_item_new (&parts));
+    }
+  safeguard_checklist_item_take_outcomes (
+      item, safeguard_list_new_take (SAFEGUARD_TYPE_CHECKLIST_ITEM, items));
+}
+
+void
+safeguard_result_add_outcomes (SafeguardResult *result)
+{
+  if (g_atomic_int_get (&result->has_outcomes))
+    return;
+
+  const SafeguardPlan *plan = safeguard_result_peek_plan (result);
+
+  for (guint i = 0; i < plan->ranked->len; i++)
+    {
+      const SafeguardNode *rules
+          = find_rules (plan, safeguard_checklist_item_peek_parts (plan->ranked->pdata[i]));
+
+      if (rules != NULL)
+        add_to_item (result, plan->ranked->pdata[i], rules);
+    }
+  g_atomic_int_set (&result->has_outcomes, TRUE);
+}
+
+static void
+write_outcome (gpointer outcome, SafeguardJson *json)
+{
+  const SafeguardItemParts *parts = safeguard_checklist_item_peek_parts (outcome);
 
   safeguard_json_begin_object (json);
-  safeguard_json_add_text (json, "act", parts.act);
-  safeguard_json_add_text (json, "name", parts.name);
-  safeguard_item_parts_write_fields (&parts, json);
+  safeguard_json_add_text (json, "act", parts->act);
+  safeguard_json_add_text (json, "name", parts->name);
+  safeguard_json_add_text (json, "done_label", safeguard_checklist_item_get_done_label (outcome));
+  safeguard_item_parts_write_fields (parts, json);
   safeguard_json_end_object (json);
 }
 
 void
 safeguard_result_write_outcomes (SafeguardResult *result, SafeguardJson *json)
 {
-  const SafeguardPlan *plan = safeguard_result_peek_plan (result);
-  const GPtrArray *steps = safeguard_list_peek_all (safeguard_result_get_next_steps (result));
+  const GPtrArray *ranked = safeguard_result_peek_plan (result)->ranked;
 
+  safeguard_result_add_outcomes (result);
   safeguard_json_set_name (json, "outcomes");
   safeguard_json_begin_object (json);
-  for (guint i = 0; i < plan->ranked->len; i++)
+  for (guint i = 0; i < ranked->len; i++)
     {
-      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->ranked->pdata[i]);
-      const SafeguardNode *rules = find_rules (plan, item);
-      g_autoptr (GArray) outcomes = rules != NULL ? list_outcomes (item, rules, steps) : NULL;
+      GListModel *outcomes = safeguard_checklist_item_get_outcomes (ranked->pdata[i]);
 
-      if (outcomes == NULL || outcomes->len == 0)
-        continue;
-      safeguard_json_begin_list (json, item->id);
-      for (guint j = 0; j < outcomes->len; j++)
-        write_outcome (result, &g_array_index (outcomes, Outcome, j), item, json);
-      safeguard_json_end_array (json);
+      if (g_list_model_get_n_items (outcomes) > 0)
+        safeguard_json_add_list (json, safeguard_checklist_item_get_id (ranked->pdata[i]), outcomes,
+                                 write_outcome);
     }
   safeguard_json_end_object (json);
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "safeguard-kind-private.h"
+#include "safeguard-result-checklist-private.h"
 #include "safeguard-ruling-private.h"
 
 /* What a kind works out while it evaluates a record, and reads often afterwards. */
@@ -51,6 +52,7 @@ struct _SafeguardResult
   GListModel *next_steps;
   GListModel *votes;
   GListModel *checklist;
+  gboolean has_outcomes; /* its items have been given them */
   GListModel *ended_undone;
   GListModel *tables;
 };

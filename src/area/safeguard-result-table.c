@@ -87,7 +87,7 @@ safeguard_result_make_checklist_table (SafeguardResult *self)
       {"ended_because", "Why it ended", SAFEGUARD_COLUMN_TEXT},
       {NULL},
   };
-  const GPtrArray *items = safeguard_list_peek_all (safeguard_result_get_checklist (self));
+  const GPtrArray *items = safeguard_list_peek_all (safeguard_result_peek_checklist (self));
   SafeguardListing *listing = safeguard_listing_new ("checklist", "Checklist", columns);
 
   for (guint i = 0; i < items->len; i++)
@@ -99,7 +99,7 @@ safeguard_result_make_checklist_table (SafeguardResult *self)
 void
 safeguard_result_write_checklist (SafeguardResult *self, SafeguardJson *json)
 {
-  safeguard_json_add_list (json, "checklist", safeguard_result_get_checklist (self),
+  safeguard_json_add_list (json, "checklist", safeguard_result_peek_checklist (self),
                            safeguard_checklist_item_write);
 }
 

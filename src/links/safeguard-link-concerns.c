@@ -402,7 +402,7 @@ safeguard_link_concerns (SafeguardLink *link, gboolean is_sibling)
 
   const GPtrArray *entries = safeguard_linked_record_get_entries (link->source);
   const GPtrArray *items
-      = safeguard_list_peek_all (safeguard_result_get_checklist (link->source->result));
+      = safeguard_list_peek_all (safeguard_result_peek_checklist (link->source->result));
   g_autoptr (GHashTable) live = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr (GHashTable) stages = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr (GPtrArray) offers = safeguard_offers_new ();

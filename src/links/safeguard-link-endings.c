@@ -37,7 +37,7 @@ GHashTable *
 safeguard_concern_list_work (SafeguardResult *result)
 {
   GHashTable *work = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  const GPtrArray *items = safeguard_list_peek_all (safeguard_result_get_checklist (result));
+  const GPtrArray *items = safeguard_list_peek_all (safeguard_result_peek_checklist (result));
   const GPtrArray *tasks = safeguard_concern_peek_file (result)->casework->tasks;
   g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (SAFEGUARD_RULING (result));
 

@@ -239,7 +239,7 @@ add_undated (SafeguardTimeline *timeline, const SafeguardItemParts *item)
 void
 safeguard_timeline_add_checklist (SafeguardTimeline *self, SafeguardResult *result)
 {
-  const GPtrArray *items = safeguard_list_peek_all (safeguard_result_get_checklist (result));
+  const GPtrArray *items = safeguard_list_peek_all (safeguard_result_peek_checklist (result));
 
   for (guint i = 0; i < items->len; i++)
     {

@@ -121,7 +121,7 @@ draw_clocks (SafeguardRuling *answer, SafeguardRuling *part)
 static char *
 say_overdue_steps (SafeguardResult *result)
 {
-  const GPtrArray *items = safeguard_list_peek_all (safeguard_result_get_checklist (result));
+  const GPtrArray *items = safeguard_list_peek_all (safeguard_result_peek_checklist (result));
   guint n = 0;
 
   for (guint i = 0; i < items->len; i++)

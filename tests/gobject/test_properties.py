@@ -34,6 +34,8 @@ RESULTS = [
 def comparable(value):
     if isinstance(value, GLib.Date):
         return datetime.date(value.get_year(), value.get_month(), value.get_day())
+    if isinstance(value, GLib.Variant):
+        return value.unpack()
     return list(value) if isinstance(value, (Gio.ListModel, tuple)) else value
 
 

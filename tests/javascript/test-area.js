@@ -51,8 +51,19 @@ await test('a checklist item has dates, and JSON.stringify() writes them', () =>
         act: item.id, done: null, due: '2026-12-30', id: 'notification-sent', name: item.name, section: item.section,
         state: 'due', subject: null, who: 'the local authority', suggested: false,
         to_do_label: item.toDoLabel, done_label: item.doneLabel, urgency: 'by', basis: 'law', citations: stored(item.citations),
-        started_by: 'e1', ended_by: null, ended_because: null,
+        started_by: 'e1', ended_by: null, ended_because: null, fields: {}, outcomes: [],
     });
+});
+
+await test('an outcome can be added with its own fields', () => {
+    const audit = Area.open('leeds').create('audit');
+    audit.add('opened', {under: 'section-175'});
+    audit.add('return-requested', {agencies: ['Oak School', 'Elm School']});
+    const task = audit.evaluate().checklist.find(({subject}) => subject === 'Oak School');
+    const excused = task.outcomes.find(({act}) => act === 'excused');
+    assertEqual([task.fields, excused.fields], [{by: 'Oak School'}, {agencies: ['Oak School']}]);
+    audit.add(excused.act, {...excused.fields, reason: 'Closed'});
+    assertEqual(audit.evaluate().checklist.filter(item => item.act === task.act && item.stateId === 'due').map(item => item.subject), ['Elm School']);
 });
 
 await test('a result lists its changes, and the time of the next', () => {

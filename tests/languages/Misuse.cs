@@ -92,6 +92,17 @@ static class Misuse
         dropped.Add("case-closed");
         Expect("a task that ended undone", dropped.Evaluate().EndedUndone[0].Act, "assessment-completed");
 
+        var noted = area.Create("concern");
+
+        noted.Add("facts", new { record_keeper = "social-worker" });
+        var note = noted.Add("note", new { text = "She has an unexplained bruise." });
+        var check = noted.Evaluate().Checklist.First(item => item.Act == "report-decided");
+
+        Expect("an outcome's event", check.Outcomes[1].Act, "note-reviewed");
+        Expect("an outcome's note", check.Outcomes[1].Fields["note"], (object)note);
+        noted.Add(check.Act, new System.Collections.Generic.Dictionary<string, object>(check.Fields) { { "outcome", "no-harm" }, { "reason", "A fall" } });
+        Expect("a decided report", noted.Evaluate().Checklist.First(item => item.Id == check.Id).State, "done");
+
         var step = after.Checklist.First(item => item.Act == "step-done");
 
         id = record.Add(step.Act, step.Fields);

@@ -86,6 +86,14 @@ final class Misuse {
         dropped.add("child-seen");
         dropped.add("case-closed");
         expect("a task that ended undone", dropped.evaluate().endedUndone().get(0).act(), "assessment-completed");
+        AreaRecord noted = area.create("concern");
+        noted.add("facts", Collections.singletonMap("record-keeper", "social-worker"));
+        String note = noted.add("note", Collections.singletonMap("text", "She has an unexplained bruise."));
+        AreaResult.ChecklistItem check = noted.evaluate().checklist().stream()
+            .filter(item -> "report-decided".equals(item.act())).findFirst().get();
+        expect("a task's report", check.fields(), Collections.singletonMap("covers", note));
+        expect("an outcome's event", check.outcomes().get(1).act(), "note-reviewed");
+        expect("an outcome's note", check.outcomes().get(1).fields(), Collections.singletonMap("note", note));
         expect("an earlier result", after.toBriefJson(before.toBriefJson(null)).contains("\"moved\""), true);
         expect("a Word file", new String(record.document("referral", "docx", null), 0, 2, StandardCharsets.UTF_8), "PK");
         IntStream.range(0, 40).parallel().forEach(i -> record.add("contact-received"));

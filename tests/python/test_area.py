@@ -359,6 +359,17 @@ class Warnings(unittest.TestCase):
 
 
 class ChecklistTest(unittest.TestCase):
+    def test_an_outcome_can_be_added_with_its_own_fields(self):
+        audit = Safeguard.Area.open('leeds').create('audit')
+        audit.add('opened', under='section-175')
+        audit.add('return-requested', agencies=['Oak School', 'Elm School'])
+        task = next(item for item in audit.evaluate().checklist if item.subject == 'Oak School')
+        self.assertEqual(task.fields, {'by': 'Oak School'})
+        excused = next(outcome for outcome in task.outcomes if outcome.act == 'excused')
+        audit.add(excused.act, excused.fields, reason='Closed')
+        self.assertEqual([item.subject for item in audit.evaluate().checklist
+                          if item.act == task.act and item.state == 'due'], ['Elm School'])
+
     def test_an_item_has_dates_and_is_a_row(self):
         result = make_incident().evaluate()
         items = {item.id: item for item in result.checklist}

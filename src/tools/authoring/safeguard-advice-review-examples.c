@@ -79,7 +79,7 @@ shows (const Examples *self, const char *part)
 static char *
 list_new_tasks (const Examples *self, SafeguardResult *result, GHashTable *seen)
 {
-  const GPtrArray *items = safeguard_list_peek_all (safeguard_result_get_checklist (result));
+  const GPtrArray *items = safeguard_list_peek_all (safeguard_result_peek_checklist (result));
   GString *text = g_string_new (NULL);
 
   for (guint i = 0; i < items->len; i++)

@@ -41,7 +41,7 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (Sign, sign_free)
 static const SafeguardItemParts *
 find_item (const Sign *sign, const SafeguardSummaryStep *step)
 {
-  const GPtrArray *items = safeguard_list_peek_all (safeguard_result_get_checklist (sign->result));
+  const GPtrArray *items = safeguard_list_peek_all (safeguard_result_peek_checklist (sign->result));
 
   for (guint i = 0; i < items->len; i++)
     if (g_strcmp0 (safeguard_checklist_item_get_id (items->pdata[i]), step->checklist_id) == 0)

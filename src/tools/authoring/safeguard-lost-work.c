@@ -108,7 +108,7 @@ rank_item (const SafeguardItemParts *item)
 static GPtrArray *
 list_work (SafeguardResult *result)
 {
-  const GPtrArray *items = safeguard_list_peek_all (safeguard_result_get_checklist (result));
+  const GPtrArray *items = safeguard_list_peek_all (safeguard_result_peek_checklist (result));
   GPtrArray *work = g_ptr_array_new ();
 
   for (guint i = 0; i < items->len; i++)

@@ -119,7 +119,7 @@ tick (SafeguardReplay *self, char **steps)
 {
   const GPtrArray *items
       = self->results[0] != NULL
-            ? safeguard_list_peek_all (safeguard_result_get_checklist (self->results[0]))
+            ? safeguard_list_peek_all (safeguard_result_peek_checklist (self->results[0]))
             : NULL;
 
   for (guint i = 0; items != NULL && i < items->len; i++)

@@ -77,7 +77,7 @@ export const itemButton = (label, subject, press) => element('button', {type: 'b
  * @returns {ChecklistItem[]}
  */
 export const outcomesOf = (view, item) => (view.evaluation.outcomes?.[item.id] ?? [])
-  .map(({act, name, fields}) => ({...item, act, fields, outcome: name, done_label: act === item.act && item.subject ? item.done_label : name}));
+  .map(({name, ...own}) => ({...item, ...own, outcome: name}));
 
 /**
  * Returns the button that records an item, or one for each way in which it can turn out.
