@@ -155,6 +155,17 @@ class Services(unittest.TestCase):
         self.assertEqual({entry: task['fields'] for entry, task in tasks.items()},
                          {housing: {'service': 'housing'}, other: {'service': 'other'}})
 
+    def test_an_answer_from_another_service_ends_only_the_oldest_chase(self):
+        record, (_, second, housing, third) = self.refer('other', 'other', 'housing', 'other')
+        for left in [second, housing, third], [housing, third], [housing]:
+            record.add('onward-referral-decided', at='2025-11-12', service='other', taken_on=True)
+            self.assertEqual(sorted(open_tasks(record, 'onward-referral-decided')), left)
+
+    def test_a_named_service_answers_every_referral_to_it(self):
+        record, (_, _, other) = self.refer('housing', 'housing', 'other')
+        record.add('onward-referral-decided', at='2025-11-12', service='housing', taken_on=True)
+        self.assertEqual(list(open_tasks(record, 'onward-referral-decided')), [other])
+
 
 if __name__ == '__main__':
     unittest.main()
