@@ -167,5 +167,40 @@ class Services(unittest.TestCase):
         self.assertEqual(list(open_tasks(record, 'onward-referral-decided')), [other])
 
 
+class Enquiries(unittest.TestCase):
+    def setUp(self):
+        self.record = open_case()
+        self.first = self.record.add('facts', at='2025-11-04', sexual_abuse=True)
+        self.record.add('strategy-discussion', at='2025-11-04')
+        self.second = self.record.add('facts', at='2025-11-06', unexplained_injury=True)
+
+    def say_no(self, *covers):
+        self.record.add('section-47-enquiry-completed', at='2025-11-10', conference=False, covers=covers or None)
+
+    def conference_dates(self):
+        return [task['due'] for task in open_tasks(self.record, 'initial-conference-held').values()]
+
+    def test_the_first_no_about_one_report_keeps_the_conference(self):
+        self.record.add('strategy-discussion', at='2025-11-06', covers=[self.second])
+        self.say_no(self.second)
+        self.assertEqual(self.conference_dates(), ['2025-11-25'])  # 15 working days from 4 November.
+        self.say_no(self.first)
+        self.assertEqual(self.conference_dates(), [])
+
+    def test_a_no_about_both_ends_it(self):
+        for covers in (), (self.first, self.second):
+            self.setUp()
+            self.record.add('strategy-discussion', at='2025-11-06')
+            self.assertEqual(self.conference_dates(), ['2025-11-25'])
+            self.say_no(*covers)
+            self.assertEqual(self.conference_dates(), [])
+
+    def test_a_discussion_that_starts_no_enquiry_does_not_keep_it(self):
+        self.record.add('strategy-discussion', at='2025-11-06', covers=[self.second], enquiry=False)
+        self.assertEqual(self.conference_dates(), ['2025-11-25'])
+        self.say_no(self.first)
+        self.assertEqual(self.conference_dates(), [])
+
+
 if __name__ == '__main__':
     unittest.main()

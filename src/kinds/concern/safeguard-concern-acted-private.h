@@ -16,3 +16,5 @@ gboolean safeguard_worry_was_acted_on (const SafeguardConcernFile *file,
 /* The entry that a value of `covers` names, or NULL. */
 SafeguardConcernEntry *safeguard_concern_find_covered (const SafeguardConcernFile *file,
                                                        const SafeguardNode *id);
+gboolean safeguard_concern_names_one_report (const SafeguardConcernFile *file,
+                                             SafeguardEvent *event);

@@ -41,6 +41,26 @@ safeguard_concern_find_covered (const SafeguardConcernFile *file, const Safeguar
   return event != NULL ? g_hash_table_lookup (file->by_id, safeguard_event_get_id (event)) : NULL;
 }
 
+/* A note and its reviews are one report. */
+gboolean
+safeguard_concern_names_one_report (const SafeguardConcernFile *file, SafeguardEvent *event)
+{
+  const SafeguardCaseEntry *found = NULL;
+
+  SAFEGUARD_CASEWORK_FOREACH (
+      id, safeguard_node_get (safeguard_event_peek_payload (event, NULL), SAFEGUARD_FIELD_COVERS))
+    {
+      const SafeguardConcernEntry *listed = safeguard_concern_find_covered (file, id);
+      const SafeguardCaseEntry *origin
+          = listed != NULL ? safeguard_case_entry_get_origin (&listed->entry) : found;
+
+      if (found != NULL && origin != found)
+        return FALSE;
+      found = origin;
+    }
+  return found != NULL;
+}
+
 /* The engine may not have read @action yet, so this looks at the event itself. */
 static gboolean
 names_only_others (const SafeguardConcernFile *file,
