@@ -143,16 +143,15 @@ safeguard_plan_link_outcomes (const SafeguardPlan *plan, GPtrArray *steps)
 }
 
 static gboolean
-has_field (SafeguardResult *result, const char *act, const char *name)
+has_field (const Outcome *outcome, const char *name)
 {
-  g_autoptr (SafeguardFields) fields = result->kind->describe (&result->context, act, NULL);
-
-  return fields != NULL && safeguard_fields_find (fields, name) != NULL;
+  return name != NULL
+         && safeguard_fields_find (safeguard_next_step_peek_fields (outcome->step), name) != NULL;
 }
 
 /* The task as it would be if the outcome were its only event. It borrows every string. */
 static SafeguardItemParts
-describe_outcome (SafeguardResult *result, const Outcome *outcome, const SafeguardItemParts *item)
+describe_outcome (const Outcome *outcome, const SafeguardItemParts *item)
 {
   const char *name = safeguard_node_say (outcome->rule, "name");
   const char *list = safeguard_node_say (outcome->rule, "list");
@@ -171,7 +170,9 @@ describe_outcome (SafeguardResult *result, const Outcome *outcome, const Safegua
   if (g_str_equal (parts.act, item->act))
     return parts;
 
-  if (item->detail != NULL && !has_field (result, parts.act, item->detail_field))
+  if (!has_field (outcome, parts.subject_field))
+    parts.subject_field = NULL;
+  if (!has_field (outcome, parts.detail_field))
     parts.detail = NULL;
   /* Other events, such as a strategy discussion, are about every report unless a person limits
    * them. */
@@ -195,8 +196,7 @@ add_to_item (SafeguardResult *result, SafeguardChecklistItem *item, const Safegu
 
   for (guint i = 0; i < outcomes->len; i++)
     {
-      SafeguardItemParts parts
-          = describe_outcome (result, &g_array_index (outcomes, Outcome, i), task);
+      SafeguardItemParts parts = describe_outcome (&g_array_index (outcomes, Outcome, i), task);
 
       g_ptr_array_add (items, safeguard_checklist_item_new (&parts));
     }
