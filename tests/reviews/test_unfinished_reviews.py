@@ -229,7 +229,8 @@ class LaterReview(unittest.TestCase):
                         self.assertEqual(find(result, 'family-engaged').done, date(YEARS[area], 2, len(entries) + 2))
 
     def test_the_family_is_invited_only_once(self):
-        for entries in ([*LOCAL[:-2], 'family-engaged', *LOCAL[-2:]], [*LOCAL, 'family-engaged', 'local-review-decided'],
+        for entries in ([*LOCAL[:-2], 'family-engaged', *LOCAL[-2:]],
+                        [*LOCAL, 'family-engaged', 'local-review-decided'],
                         [('imported', {'stage': 'publication'}), 'family-engaged', 'local-review-published']):
             with self.subTest(entries=entries):
                 self.assertEqual(find(follow('durham', *entries), 'family-engaged').state, 'done')
@@ -311,7 +312,8 @@ class EarlyWithholding(unittest.TestCase):
 class WithheldDraft(unittest.TestCase):
     """Working Together 2023, paragraphs 358 to 360."""
     WITHHELD = [*LOCAL, 'review-written', 'publication-withheld']
-    STEPS = ('durham', 'local-review-signed-off'), ('durham', 'report-shared-with-family'), (CHESHIRE, 'report-endorsed')
+    STEPS = [('durham', 'local-review-signed-off'), ('durham', 'report-shared-with-family'),
+             (CHESHIRE, 'report-endorsed')]
 
     def test_its_steps_stay_until_they_are_done_or_the_review_is_closed(self):
         for area, step in self.STEPS:
