@@ -499,6 +499,7 @@ class StoredRecords(unittest.TestCase):
             for marks, quorate in (('YYY', 'yes'), ('YNN', 'no')):
                 agencies = dict(zip(('local-authority', 'health', 'police'), marks))
                 sheet = 'Agency,09/11/2026\n' + ''.join(f'{name},{mark}\n' for name, mark in agencies.items())
+                sheet += 'Independent Chair,Y\n'
                 [row] = rows(year({'Executive attendance.csv': sheet}, '--policy', area, on='2026-12-21'), 'meetings')
                 result = self.evaluate('meeting', area, [
                     {'type': 'opened', 'at': '2026-11-09', 'body': 'executive'},
