@@ -178,15 +178,19 @@ say_next_step (SafeguardSummary *summary)
                          : g_strconcat ("Next step: ", act, NULL);
 }
 
-/* Whoever reads a picture cannot change the record's entries. */
+/* Red is for a child's safety. Whoever reads a picture cannot change the record's entries. */
 static void
 add_notices (SafeguardSvg *svg, SafeguardSummary *summary)
 {
   const char *const *notices = safeguard_summary_get_notices (summary);
+  const char *const *safety = safeguard_summary_get_safety_notices (summary);
 
   for (guint i = 0; notices[i] != NULL; i++)
     if (!safeguard_summary_is_entry_notice (summary, i))
-      safeguard_svg_add_text (svg, SAFEGUARD_TEXT_STYLE_ALARM, notices[i]);
+      safeguard_svg_add_text (svg,
+                              g_strv_contains (safety, notices[i]) ? SAFEGUARD_TEXT_STYLE_ALARM
+                                                                   : SAFEGUARD_TEXT_STYLE_PLAIN,
+                              notices[i]);
 }
 
 /* Its advice about such entries is left out, but a reader must know that the rows may be wrong. */

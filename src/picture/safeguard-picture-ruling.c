@@ -25,7 +25,7 @@ safeguard_picture_begin (SafeguardRuling *ruling, const char *answer, const char
   g_autofree char *sentence = safeguard_picture_say (answer);
   SafeguardSvg *svg = safeguard_svg_new (sentence, says);
 
-  safeguard_svg_add_text (svg, SAFEGUARD_TEXT_STYLE_ALARM, notice);
+  safeguard_svg_add_text (svg, SAFEGUARD_TEXT_STYLE_PLAIN, notice);
   safeguard_svg_add_text (svg, SAFEGUARD_TEXT_STYLE_PLAIN, says);
 
   return svg;
