@@ -173,7 +173,8 @@ export function concernQuestions(answers, shown, concern, suggested, tools, want
     ],
     rest: [
       noteQuestion(result.form.notes.some(one => one.id !== note.id), errors.known),
-      ...result.suggested ? [/** @type {Question} */ ({id: 'suggestions', kind: 'suggestions', ask: '', hint: result.hint_words, suggestions})] : [],
+      ...result.suggested ? [/** @type {Question} */ ({id: 'suggestions', kind: 'suggestions', ask: '', suggestions,
+        hint: result.hint_words ? 'Your note as a whole sounds serious, which raises the urgency.' : null})] : [],
       ...noteOf(answers) ? [...newConcernQuestion(concern), dateQuestion(concern)] : [],
       ...result.form.decides && !keptRecord ? [referralQuestion(concern)] : [],
       ...asked.flatMap(question => shortQuestion(question, shown, concern)),

@@ -6,13 +6,13 @@
  * @param {boolean} [hasQuestions] whether the screen still has questions to answer
  * @returns {string}
  */
-export function describeUnconfirmed({suggested, hint_words: words}, hasQuestions = false) {
+export function describeUnconfirmed({suggested, hint_words: soundsSerious}, hasQuestions = false) {
   if (!suggested)
     return 'This answer is based on an automatic reading of what was written. Nobody has confirmed the risk that it suggests.';
   const open = suggested.filter(({state, said}) => state === 'open' && said !== 'denied').map(({name}) => name);
   const sentences = [
     ...open.length > 0 ? [`An automatic reading of your note suggests this, which has not been confirmed: ${open.join('; ')}.`] : [],
-    ...words ? [`Nobody has confirmed how serious the risk is. Until then, the answer allows for these words in your note: “${words}”.`] : [],
+    ...soundsSerious ? ['Nobody has confirmed how serious the risk is. Until then, the answer allows for how serious your note sounds.'] : [],
   ];
   return sentences.join(' ')
     || `Nobody has confirmed that the automatic reading found every concern in your note.${hasQuestions ? ' Answer the other questions.' : ''}`;

@@ -58,7 +58,7 @@ export function suggestionsField(changed) {
           + 'be asked again about any suggestions that you rejected.'
         : 'This page did not find anything in your note to confirm. It can miss things, so answer the questions below.';
       if (hint)
-        lead.textContent += ` These words in your note raise the urgency: “${hint}”.`;
+        lead.textContent += ` ${hint}`;
       keepInPlace(rows, known, suggestions, ({fact}) => fact, suggestion => row(suggestion, changed));
       rows.hidden = rows.childElementCount === 0;
     },
