@@ -7,6 +7,7 @@
 #include "safeguard-concern-steps-private.h"
 #include "safeguard-journey-steps-private.h"
 #include "safeguard-json-private.h"
+#include "safeguard-headline-date-private.h"
 #include "safeguard-limit-screen-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-past-private.h"
@@ -173,6 +174,7 @@ safeguard_clock_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts
   g_autoptr (GListModel) gaps = safeguard_ruling_get_undecided (ruling);
 
   tell_clock (ruling, out);
+  safeguard_headline_date_set (out, self->clock->dates.due.day, FALSE, self->clock, ruling->at.day);
   safeguard_summary_add_open (out, rhythm);
   for (guint i = 0; rhythm == NULL && i < g_list_model_get_n_items (gaps); i++)
     safeguard_summary_add_open (out, safeguard_gap_get_says (safeguard_list_peek (gaps, i)));

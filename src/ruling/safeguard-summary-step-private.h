@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "safeguard-headline-date-private.h"
 #include "safeguard-summary-private.h"
 
 /* Where a summary's step about a child comes from. */
@@ -34,6 +35,7 @@ struct _SafeguardSummaryStep
   gboolean can_wait; /* it is routine work, or is due weeks from now */
   char *checklist_id;
   SafeguardStepSource source;
+  SafeguardHeadlineDate headline_date; /* only in the first step */
 };
 
 /* Identifies the step that was added last. @event may be NULL. If @urgency is unknown, a checklist

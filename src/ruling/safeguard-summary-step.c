@@ -32,6 +32,7 @@ safeguard_summary_step_finalize (GObject *object)
   g_clear_pointer (&self->source.step, safeguard_duty_step_unref);
   g_strfreev (self->source.facts);
   g_free (self->source.done);
+  g_free (self->headline_date.left);
 
   G_OBJECT_CLASS (safeguard_summary_step_parent_class)->finalize (object);
 }

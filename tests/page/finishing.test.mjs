@@ -30,10 +30,24 @@ task('the strip has the next deadline, although a suggested date is earlier', ()
   await check('strip');
 });
 
-test('the strip has a suggested date only if there is no deadline', () => {
-  const steps = [{checklist_id: 'a', due: '2027-01-11'}, {checklist_id: 'b', due: '2027-01-08'}, {checklist_id: 'c', due: null}];
-  const strip = (...ids) => urgency({urgency: 'by', steps}, [], ids.map(id => ({id, suggested: true}))).words;
-  assert.deepEqual([strip(), strip('b'), strip('a', 'b')], ['By Fri 8 Jan 2027', 'By Mon 11 Jan 2027', 'By Fri 8 Jan 2027 (suggested)']);
+// The last visit was on 29 June, and the next is suggested 10 working days later. The review conference is due on 22 September.
+task('the strip has the date of the visit in the headline, and not of a later review', () => pages, async ({open, check}) => {
+  const record = recordOf('concern', 'C-4', [['facts', '2026-06-01', {'record-keeper': 'social-worker', 'immediate-danger': 'no'}],
+    ['initial-conference-held', '2026-06-22'], ['child-protection-plan-began', '2026-06-22'], ['child-seen', '2026-06-29', {alone: 'yes'}],
+    ['core-group-held', '2026-06-30']]);
+  const page = await openRecords(await open('', {now: new Date('2026-07-09T11:00:00Z'), permissions: ['clipboard-read', 'clipboard-write']}), [record]);
+  assert.match(await page.innerText('#answer'), /^Visit/);
+  assert.equal(await page.innerText('.sg-answer__when'), 'By Mon 13 Jul 2026 (suggested)');
+  await check('visit-strip');
+  await press(page, 'Copy for the case record');
+  await page.getByText('Copied. Paste it').waitFor();
+  assert.match(await page.evaluate(() => navigator.clipboard.readText()), /\nAnswer: By Mon 13 Jul 2026 \(suggested\)\. Visit/);
+});
+
+test('the strip says if a suggested date has passed, and gives no date unless the headline has one', () => {
+  const strip = due => urgency({urgency: 'by', steps: [{due: '2027-03-01'}], due}).words;
+  assert.equal(strip({date: '2027-01-08', suggested: true, state: 'passed', left: null}), 'The suggested date was Fri 8 Jan 2027');
+  assert.equal(strip(undefined), 'Next step');
 });
 
 test('the questions about a child have the same strip as the record', async () => {
@@ -59,6 +73,13 @@ task('the first questions ask whether a death was expected', () => pages, async 
   assert.equal((await savedRecord(page)).events[0]['death-expected'], 'yes');
   assert.doesNotMatch(await page.innerText('#answer'), /joint/);
   await check('expected-death');
+});
+
+test('a note that only sounds serious is not quoted in pieces', async () => {
+  const page = await pages.open('#concern/leeds');
+  await type(page, '#q-known', '13 year old girl living with an unrelated man for six weeks');
+  assert.match(await page.innerText('.sg-provisional'), /how serious your note sounds/);
+  assert.doesNotMatch(await page.innerText('.sg-two'), /unrelated/);
 });
 
 task('a provisional answer asks for other answers only while there are questions', () => pages, async ({open, check}) => {

@@ -26,6 +26,16 @@ def every_date_in_the_summary_is_tracked(history: History) -> Faults:
             yield without_numbers(step.act), step.by
 
 
+@invariant()
+def the_summarys_date_is_the_headlines(history: History) -> Faults:
+    summary = json.loads(history.result.to_json())['summary']
+    dates = [step['due'] for step in summary['steps']]
+    named = [day for day in dates if day and f' {short_date(date.fromisoformat(day))}' in summary['headline']]
+    allowed = [day for day in (*named, *dates[:1]) if day and summary['urgency'] == 'by'] or [None]
+    if summary.get('due', {}).get('date') not in allowed:
+        yield without_numbers(summary['headline']), f'{summary.get("due")} is above "{summary["headline"]}"'
+
+
 @invariant(*CASES)
 def the_summary_shows_an_overdue_national_duty(history: History) -> Faults:
     shown = {step.due_day for step in history.result.summary.steps}

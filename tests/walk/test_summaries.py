@@ -47,6 +47,23 @@ class Summaries(unittest.TestCase):
         self.assertIn('tonight', result.summary.steps[0].act)
         self.assertEqual(result.next_steps[0].act, 'referral-received')
 
+    def test_the_date_is_that_of_the_headline(self):
+        def find_date(history):
+            return json.loads(history.result.to_json())['summary']['due']
+
+        # The child was seen on 5 November, so the next visit is suggested for the 19th. The review is in February.
+        plan = make('concern', CONFERENCE, 'child-protection-plan-began', ('child-seen', {'alone': 'yes'}),
+                    'core-group-held')
+        self.assertEqual(find_date(plan.later(7)),
+                         {'date': '2026-11-19', 'suggested': True, 'state': 'later', 'left': None})
+        # The first step only prepares for the rapid review, which has 15 working days from 5 November.
+        review = make('incident', 'authority-aware', HARMED, 'notification-sent',
+                      ('immediate-action-done', {'action': 'other-children'}),
+                      ('immediate-action-done', {'action': 'strategy-discussion'}))
+        for days, state, left in ((2, 'later', '13 working days left'), (17, 'near', '2 working days left')):
+            self.assertEqual(find_date(review.later(days)),
+                             {'date': '2026-11-26', 'suggested': False, 'state': state, 'left': left})
+
     def test_nobody_is_told_to_spend_an_expired_grant(self):
         history = make('fund', ('received', {'from': 'police', 'pence': 500, 'spend-by': '2026-11-04'}))
         for days, has_expired in ((1, False), (2, True)):

@@ -34,9 +34,9 @@ export function answerPointer(tools) {
     saying = window.setTimeout(() => tools.say(said), BEFORE_SAYING);
   }
 
-  /** @param {{summary: import('./types').Summary, clocks?: any[], checklist?: import('./records/types').ChecklistItem[]}} result */
-  function showResult({summary, clocks, checklist}) {
-    const {words, look} = urgency(summary, clocks, checklist);
+  /** @param {{summary: import('./types').Summary}} result */
+  function showResult({summary}) {
+    const {words, look} = urgency(summary);
     const caveat = summary.provisional ? ' (provisional)' : '';
     show(summary.danger ? '' : summary.short + caveat, look, summary.danger ? '' : `${words}${caveat}: ${summary.headline}`);
   }

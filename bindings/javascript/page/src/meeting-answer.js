@@ -9,7 +9,7 @@ import {itemButtons, openItem} from './records/checklist.js';
 import {capitalised} from './records/step-fields.js';
 
 /** @typedef {import('./records/types').RecordView} RecordView */
-/** @typedef {{summary: import('./types').Summary, result: any, findings: {code: string, severity: string, message: string}[], clocks: any[]}} Part */
+/** @typedef {{summary: import('./types').Summary, result: any, findings: {code: string, severity: string, message: string}[]}} Part */
 /** @typedef {{words: string, look: string, subject?: string}} Status */
 
 /** @type {Record<string, Status>} */
@@ -83,9 +83,9 @@ export const leadingAction = ({evaluation: {summary, checklist}}) =>
 
 /** @param {RecordView} view */
 function actionCard(view) {
-  const {summary, result, checklist} = view.evaluation;
+  const {summary} = view.evaluation;
   const item = leadingAction(view);
-  return item ? card('action', urgency(summary, result.due, checklist),
+  return item ? card('action', urgency(summary),
     {...summary, steps: summary.steps.slice(0, 1), rows: [], rule: null, caveat: null, safety_notices: []}, [],
     itemButtons(view, item, one => openItem(view, one))) : null;
 }
@@ -120,7 +120,7 @@ function voteCard(view, vote, index) {
   const name = `Vote ${index + 1}: ${isUnlisted ? capitalised(event?.decision) : vote.result.name}`;
   const outcome = qualified(OUTCOME[vote.result.outcome], vote);
   // A due date matters more than the outcome.
-  const {words, look} = vote.summary.urgency === 'next' ? outcome : {words: urgency(vote.summary, vote.clocks).words, look: 'today'};
+  const {words, look} = vote.summary.urgency === 'next' ? outcome : {words: urgency(vote.summary).words, look: 'today'};
   const notices = [...vote.summary.other_notices.filter(notice => !result.quorum_summary?.notices.includes(notice)), ...warningsOf(vote)];
   const rows = [...vote.summary.rows, ...signOff?.done ? [{name: 'Signed off', text: `By ${signOff.who} on ${dayInWords(signOff.done, 'short')}`}] : []];
   const caveat = vote.summary.caveat === result.quorum_summary?.caveat ? null : vote.summary.caveat;
