@@ -10,6 +10,7 @@ import {element, paragraph, button, keepInPlace} from './elements.js';
 import {showErrors} from './error-summary.js';
 import {keyOf, makeField} from './fields.js';
 import {entered, forPaper} from './record.js';
+import {keepReadersPlace} from './refresh.js';
 
 /**
  * @param {import('./types').Guide} guide
@@ -28,6 +29,8 @@ export function guided(guide, tools, answers) {
   const clicked = clicksIn(node);
   let latest = 0;
   let isClosed = false;
+  let date = '';
+  const today = () => tools.now().slice(0, 10);
 
   /** @param {string} id @param {string | string[]} value */
   const changed = (id, value) => {
@@ -47,9 +50,13 @@ export function guided(guide, tools, answers) {
       window.print();
   }
 
-  /** An older answer never takes the place of a newer one. */
-  async function update() {
+  /**
+   * An older answer never takes the place of a newer one.
+   * @param {boolean} [isRefresh] whether only the date has changed
+   */
+  async function update(isRefresh = false) {
     const mine = ++latest;
+    const asked = today();
     markOutOfDate(card, true);
     const view = await guide.view(answers, tools);
     await clicked();
@@ -64,7 +71,11 @@ export function guided(guide, tools, answers) {
     else if (!printButton.isConnected)
       buttons.append(printButton);
     paper.replaceChildren(view.policy ? forPaper(entered(view.questions, answers), {policy: view.policy}, tools) : '');
-    card.replaceChildren(...view.more);
+    if (isRefresh)
+      keepReadersPlace(node, () => card.replaceChildren(...view.more));
+    else
+      card.replaceChildren(...view.more);
+    date = asked;
 
     const heading = card.querySelector('#answer');
     const headline = heading?.textContent ?? '';
@@ -78,6 +89,8 @@ export function guided(guide, tools, answers) {
     node,
     title: guide.title,
     ready: update(),
+    refresh: async () => date === today() ? undefined : update(true),
+    answeredAt: () => date,
     close: () => {
       isClosed = true;
       latest++;

@@ -18,6 +18,7 @@ import {isAnswersFile, office} from './office/office.js';
 import {openSavedFile, splitExport} from './open-saved.js';
 import {unfoldChecklist} from './records/checklist.js';
 import {showAllEntries} from './records/history.js';
+import {startRefreshing} from './refresh.js';
 import {useStoredRules} from './rules/copy.js';
 import {askIfSame, hasCase, nextCase} from './same-case.js';
 import {screens} from './screens.js';
@@ -63,6 +64,7 @@ function fail(error) {
 }
 
 const now = () => londonTime(new Date());
+const refresh = startRefreshing(() => open, fail);
 const rules = document.querySelector('meta[name=rules]')?.getAttribute('content') ?? '';
 
 /** @type {import('./types').Tools} */
@@ -102,6 +104,10 @@ const tools = {
     showDanger();
   },
   checkFields,
+  refresh,
+  print: () => {
+    refresh().then(() => window.print());
+  },
   say: text => {
     byId('status').textContent = text;
   },
@@ -336,6 +342,13 @@ async function openDropped(files) {
   await openOn('year', files);
 }
 
+/** The browser's own Print command does not wait for a new answer, so paper says if the answer is from another time. */
+function describePrintout() {
+  const at = open?.answeredAt?.();
+  const printed = `Printed on ${dayInWords(now())}`;
+  return at && !now().startsWith(at.slice(0, 16)) ? `Answer as at ${dayInWords(at)}. ${printed}` : printed;
+}
+
 function listen() {
   startNavigation(show);
   // The browser's Back button can restore the whole page, with its answers.
@@ -352,7 +365,7 @@ function listen() {
       event.preventDefault();
   });
   addEventListener('beforeprint', () => {
-    byId('printed').textContent = `Printed on ${dayInWords(now())}`;
+    byId('printed').textContent = describePrintout();
     showAllRows();
     showAllEntries();
     unfoldChecklist();

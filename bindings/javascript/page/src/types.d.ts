@@ -88,6 +88,10 @@ export interface Screen {
   enter?(): void;
   /** Opens dropped files. It may return the code of an error. */
   open?(files: File[]): Promise<string | void>;
+  /** Works the answer out again, and shows it if time has changed it. */
+  refresh?(): Promise<void>;
+  /** The date or time that the answer on the screen is for. */
+  answeredAt?(): string | undefined;
   dangerTyped?(isShown: boolean): void;
   close(): void;
 }
@@ -181,6 +185,10 @@ export interface Tools {
   showDanger(summary: Summary | null): void;
   /** Checks the text fields of the open screen for danger. */
   checkFields(): Promise<void>;
+  /** Brings the open screen's answer up to date. */
+  refresh(): Promise<void>;
+  /** Does that, and then prints. */
+  print(): void;
   say(text: string): void;
   /** Deletes the case on the open screen. */
   startAgain(): void;

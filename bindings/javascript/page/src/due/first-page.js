@@ -15,6 +15,7 @@ import {AreaRecord, Rejected} from '../records/area-record.js';
 import {createRecord, RECORD_QUESTIONS} from '../records/new-record.js';
 import {savedFilesField} from '../records/saved-files-field.js';
 import {capitalised} from '../records/step-fields.js';
+import {hasChanged, keepReadersPlace} from '../refresh.js';
 import {dueDates} from './dates.js';
 import {addEvent, countTimescale} from './events.js';
 
@@ -116,11 +117,31 @@ export async function firstPage(tools, answers, created) {
     showErrors([...Object.entries(errors).flatMap(([id, text]) => text ? [{text, field: idOf(id)}] : []), ...others]);
   }
 
+  /** @type {{id: string, at: string, result: any} | null} the single timescale that was last counted */
+  let counted = null;
+  const answeredAt = () => answer.hasChildNodes() ? counted?.result.at : undefined;
+
+  /** @param {any} result */
+  const showResult = result => answer.replaceChildren(answerCard(result.summary, result), dueDates(result.clocks));
+
+  async function refresh() {
+    const old = counted;
+    if (!old || !answer.hasChildNodes())
+      return;
+    const result = await countTimescale(tools, area(), old.id, old.at);
+    if (counted !== old || !answer.hasChildNodes())
+      return;
+    if (hasChanged(old.result, result))
+      keepReadersPlace(answer, () => showResult(result));
+    old.result = result;
+  }
+
   /** @param {string} id @param {string} at */
   async function showTimescale(id, at) {
     const result = await countTimescale(tools, area(), id, at);
     await report({});
-    answer.replaceChildren(answerCard(result.summary, result), dueDates(result.clocks));
+    counted = {id, at, result};
+    showResult(result);
     answer.querySelector('h2')?.focus();
   }
 
@@ -158,5 +179,7 @@ export async function firstPage(tools, answers, created) {
       element('h2', {class: 'govuk-heading-m'}, 'Already started?'), savedFilesField(tools, 'Open the record that you saved'))),
     // The answer for a single timescale is not stored, so it is worked out again on return.
     shown: () => chosenTimescale() && answers.when ? send() : undefined,
+    refresh,
+    answeredAt,
   };
 }

@@ -7,6 +7,7 @@ import {button, element, paragraph} from '../elements.js';
 import {showErrors} from '../error-summary.js';
 import {makeField} from '../fields.js';
 import {describeError} from '../files.js';
+import {keepReadersPlace} from '../refresh.js';
 import {rulesInUse} from '../rules/in-use.js';
 import {filesPanel} from './files-panel.js';
 import {office} from './office.js';
@@ -61,6 +62,9 @@ export function officeScreen(tools, makeView) {
   let requests = 0;
   let hasAnswer = false;
   let isOpen = false;
+  // The date on which the answer was worked out.
+  let date = '';
+  const today = () => tools.now().slice(0, 10);
 
   const refresh = (focus = false) => {
     update([], focus).catch(tools.fail);
@@ -103,10 +107,16 @@ export function officeScreen(tools, makeView) {
     tools.closeYear();
   }
 
-  /** @param {string[]} refusals are about files that were left out @param {boolean} focus moves the focus to the top */
-  async function update(refusals, focus) {
+  /**
+   * @param {string[]} refusals are about files that were left out
+   * @param {boolean} focus moves the focus to the top
+   * @param {boolean} [isNewDate] whether only the date has changed
+   */
+  async function update(refusals, focus, isNewDate = false) {
     const request = ++requests;
+    const asked = today();
     const problems = refusals.map(text => ({text, field: 'files'}));
+    /** @type {any} */
     let answer = null;
     if (office.records.length > 0) {
       office.area = officeArea(tools);
@@ -127,7 +137,12 @@ export function officeScreen(tools, makeView) {
     }
     if (request !== requests)
       return;
-    show(answer?.error ? null : answer);
+    const draw = () => show(answer?.error ? null : answer);
+    if (isNewDate)
+      keepReadersPlace(node, draw);
+    else
+      draw();
+    date = asked;
     if (answer?.error) {
       files.expand();
       problems.push({text: describeProblem(answer.error), field: view.markField?.(answer.error) ?? 'files'});
@@ -167,7 +182,14 @@ export function officeScreen(tools, makeView) {
     refresh();
   }
 
-  return {node, title: view.title, ready: Promise.resolve(), open, enter, close() {
+  async function followDate() {
+    if (hasAnswer && date !== today() && !node.hasAttribute('aria-busy'))
+      await update([], false, true);
+  }
+
+  const answeredAt = () => hasAnswer ? date : undefined;
+
+  return {node, title: view.title, ready: Promise.resolve(), open, enter, refresh: followDate, answeredAt, close() {
     isOpen = false;
     requests++;
   }};

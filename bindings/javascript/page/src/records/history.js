@@ -178,6 +178,17 @@ export function historyOf(view) {
   return element('div', {id: HISTORY}, element('h2', {class: 'govuk-heading-m'}, 'What has been recorded'), list, all, corrections(view));
 }
 
+/**
+ * Keeps every entry on the screen, if the reader has asked for them.
+ * @param {() => void} redraw
+ */
+export function keepingEntries(redraw) {
+  const hasAll = !document.getElementById(SHOW_ALL);
+  redraw();
+  if (hasAll)
+    document.getElementById(SHOW_ALL)?.click();
+}
+
 /** A printed record must have every entry. */
 export function showAllEntries() {
   document.getElementById(HISTORY)?.closest('details')?.setAttribute('open', '');

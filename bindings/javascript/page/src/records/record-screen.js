@@ -11,10 +11,11 @@ import {showErrors} from '../error-summary.js';
 import {isUnsaved, mayDelete, unsaved} from '../unsaved.js';
 import {enterAnswer, enterForm, goBack} from '../navigation.js';
 import {asText, basedOn, copy} from '../record.js';
+import {hasChanged, keepReadersPlace} from '../refresh.js';
 import {missingRulesNote} from '../rules/saved-with.js';
 import {AreaRecord, Rejected} from './area-record.js';
 import {changeArea} from './change-area.js';
-import {describeEvent, eventTitle, historyOf} from './history.js';
+import {describeEvent, eventTitle, historyOf, keepingEntries} from './history.js';
 import {authorField, newRecordForm} from './new-record.js';
 import {calendarButton, saveRecord} from './parts.js';
 import {MARK_DONE, STEP_DONE, doneLabel, statusLine, withStepNames} from './progress.js';
@@ -118,10 +119,17 @@ function show(screen, tools, answers, earlier) {
   let edits = Promise.resolve();
   /** @type {string | null} the control whose change is being shown */
   let editedId = null;
+  /** @type {RecordView | null} the record, while its own page is shown */
+  let shown = null;
+  /** @type {import('./types').FirstPage | null} while it is shown */
+  let firstPage = null;
+  // A refresh reuses these, so that they keep their messages and whatever has been typed.
+  const [state, copied, fields] = [element('p', {class: 'govuk-body', role: 'status'}), element('div', {role: 'status'}), element('div', {})];
   const clicked = clicksIn(node);
 
   /** @param {string} title @param {boolean} canStartAgain @param {...(Node | null)} content */
   function turnTo(title, canStartAgain, ...content) {
+    shown = firstPage = null;
     markOutOfDate(page, false);
     showErrors([]);
     heading.textContent = title;
@@ -227,10 +235,13 @@ function show(screen, tools, answers, earlier) {
     opened.ready.catch(tools.fail);
   }
 
+  /** @param {AreaRecord} record */
+  const evaluate = record => screen.evaluate?.(record, answers) ?? record.evaluate();
+
   /** @param {AreaRecord} record @returns {Promise<RecordView>} */
   async function viewOf(record) {
     const [evaluation, events, {schemas, stages, agency_groups: agencyGroups}, documents] = await Promise.all(
-      [screen.evaluate?.(record, answers) ?? record.evaluate(), record.currentEvents(), record.describeForms(), record.documents()]);
+      [evaluate(record), record.currentEvents(), record.describeForms(), record.documents()]);
     /** @type {RecordView} */
     const view = {
       tools, answers, record, evaluation, events, schemas, stages, agencyGroups, screen, documents, run, edit,
@@ -254,17 +265,21 @@ function show(screen, tools, answers, earlier) {
     return view;
   }
 
+  async function copyRecord() {
+    await tools.refresh();
+    const view = shown;
+    if (!view)
+      return;
+    /** @type {[string, string][]} */
+    const entries = view.events.map(event => [eventTitle(view, event), describeEvent(view, event).join('\n')]);
+    await copy(asText(screen.recordTitle ?? screen.title, [['Reference', view.record.id], ['Area', view.record.areaName], ...entries],
+      view.evaluation, tools), copied);
+  }
+
   /** @param {RecordView} view */
   function actions(view) {
     const {record, evaluation} = view;
-    const state = element('p', {class: 'govuk-body', role: 'status'}, isUnsaved(answers)
-      ? element('span', {}, element('strong', {class: 'sg-tag'}, 'Not saved'), ' This page keeps nothing after you close it.') : '');
     const advice = evaluation.result.next_steps.find(step => step.act === STEP_DONE);
-    const copied = element('div', {role: 'status'});
-    /** @type {[string, string][]} */
-    const rows = [['Reference', record.id], ['Area', record.areaName]];
-    const text = () => asText(screen.recordTitle ?? screen.title, [...rows, ...view.events.map(event => /** @type {[string, string]} */ (
-      [eventTitle(view, event), describeEvent(view, event).join('\n')]))], evaluation, tools);
     return element('div', {class: 'sg-screen'}, element('div', {class: 'sg-buttons'},
       button('Save record', () => {
         saveRecord(record, tools);
@@ -274,29 +289,82 @@ function show(screen, tools, answers, earlier) {
       }, true),
       advice ? button(MARK_DONE, () => view.openStep(STEP_DONE, {schema: advice.schema})) : null,
       calendarButton(view),
-      screen.isAboutChild ? button('Copy for the case record', () => run(() => copy(text(), copied))) : null,
-      button('Print', () => window.print()), startAgain()), state, copied, authorField(answers), changeArea(view, screen.areaLabel));
+      screen.isAboutChild ? button('Copy for the case record', () => run(copyRecord)) : null,
+      button('Print', tools.print), startAgain()), state, copied, fields);
+  }
+
+  /**
+   * @param {RecordView} view
+   * @param {import('./types').Sections} sections
+   * @param {(Node | null)[]} messages
+   */
+  function layOut(view, {above = null, answer, tasks, beside = [], below = [], isHistoryFolded}, messages) {
+    const {record, evaluation} = view;
+    const card = element('div', {}, evaluation.summary.danger ? null : answer);
+    // A long list of tasks must not push "Save record" out of sight on a desktop.
+    const columns = tasks === undefined ? [[card, actions(view)], beside] : [[card, tasks], [actions(view), ...beside]];
+    return [paragraph(`${screen.name} ${record.id}, ${record.areaName}`, 'sg-of'), statusLine(evaluation), ...messages, missingRulesNote(record), above,
+      element('div', {class: columns[1].some(Boolean) ? 'sg-two' : 'sg-narrow'}, ...columns.map(column => element('div', {}, ...column))),
+      ...below, element('div', {class: 'sg-narrow'}, isHistoryFolded ? details('See or change every entry', historyOf(view)) : historyOf(view),
+        restsOn(evaluation), paragraph(basedOn(evaluation, tools), 'sg-onlyprint'))].flatMap(one => one ?? []);
   }
 
   /** @param {RecordView} view @param {import('./types').Sections} sections */
-  function showRecord(view, {above = null, answer, tasks, beside = [], below = [], isHistoryFolded}) {
-    const {record, evaluation} = view;
-    const {summary} = evaluation;
+  function showRecord(view, sections) {
+    const {summary} = view.evaluation;
     const changed = earlier !== null && earlier !== summary.headline
       ? paragraph(`The answer has changed since you saved this file. The previous answer was: ${earlier}`, 'sg-note') : null;
-    const card = element('div', {}, summary.danger ? null : answer);
-    // A long list of tasks must not push "Save record" out of sight on a desktop.
-    const columns = tasks === undefined ? [[card, actions(view)], beside] : [[card, tasks], [actions(view), ...beside]];
-    turnTo(screen.recordTitle ?? screen.title, false,
-      paragraph(`${screen.name} ${record.id}, ${record.areaName}`, 'sg-of'), statusLine(evaluation),
-      // Removing the last confirmation would move the control that is being used.
-      confirmation ? paragraph(confirmation, 'sg-done') : editedId ? page.querySelector('.sg-done') : null, changed, missingRulesNote(record), above,
-      element('div', {class: columns[1].some(Boolean) ? 'sg-two' : 'sg-narrow'}, ...columns.map(column => element('div', {}, ...column))),
-      ...below, element('div', {class: 'sg-narrow'}, isHistoryFolded ? details('See or change every entry', historyOf(view)) : historyOf(view),
-        restsOn(evaluation), paragraph(basedOn(evaluation, tools), 'sg-onlyprint')));
+    // Removing the last confirmation would move the control that is being used.
+    const done = confirmation ? paragraph(confirmation, 'sg-done') : editedId ? page.querySelector('.sg-done') : null;
+    state.replaceChildren(isUnsaved(answers)
+      ? element('span', {}, element('strong', {class: 'sg-tag'}, 'Not saved'), ' This page keeps nothing after you close it.') : '');
+    copied.replaceChildren();
+    fields.replaceChildren(authorField(answers), changeArea(view, screen.areaLabel));
+    turnTo(screen.recordTitle ?? screen.title, false, ...layOut(view, sections, [done, changed]));
+    shown = view;
     tools.say([confirmation, summary.danger ? '' : summary.headline].filter(Boolean).join('. '));
     confirmation = '';
     earlier = null;
+  }
+
+  /** A form is left alone, because it has no answer. The record is drawn again when the form closes. */
+  async function refresh() {
+    const old = shown;
+    const mine = latest;
+    const isCurrent = () => shown === old && mine === latest && !page.hasAttribute('aria-busy');
+    if (!old || !isCurrent()) {
+      await firstPage?.refresh?.();
+      return;
+    }
+    try {
+      const evaluation = await evaluate(old.record);
+      if (!hasChanged(old.evaluation, evaluation)) {
+        old.evaluation = evaluation;
+        return;
+      }
+      const view = await viewOf(old.record);
+      const sections = await (screen.sections ?? usualSections)(view);
+      await clicked();
+      if (isCurrent())
+        showRefreshed(view, sections);
+    } catch (error) {
+      if (!(error instanceof Rejected))
+        throw error;
+      if (isCurrent())
+        showRejected(error);
+    }
+  }
+
+  /** @param {RecordView} view @param {import('./types').Sections} sections */
+  function showRefreshed(view, sections) {
+    const {summary} = view.evaluation;
+    keepReadersPlace(node, () => keepingEntries(() => {
+      tools.showDanger(dangerIn(view.evaluation));
+      page.replaceChildren(...layOut(view, sections, [page.querySelector('.sg-done')]));
+    }));
+    if (!summary.danger && summary.headline !== shown?.evaluation.summary.headline)
+      tools.say(summary.headline);
+    shown = view;
   }
 
   /**
@@ -334,6 +402,7 @@ function show(screen, tools, answers, earlier) {
       return;
     tools.showDanger(null);
     turnTo(screen.title, true, first.node);
+    firstPage = first;
     await first.shown();
   }
 
@@ -384,7 +453,9 @@ function show(screen, tools, answers, earlier) {
     showErrors([{text: `This page cannot give an answer: ${rejected.message}`}]);
   }
 
-  return {node, title: screen.title, ready: draw(), close() {
+  const answeredAt = () => shown?.evaluation.at ?? firstPage?.answeredAt?.();
+
+  return {node, title: screen.title, ready: draw(), refresh, answeredAt, close() {
     latest++;
     openedForm?.close();
   }};

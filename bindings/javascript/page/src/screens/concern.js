@@ -22,6 +22,7 @@ import {asText, copy, entered, forPaper} from '../record.js';
 import {Rejected} from '../records/area-record.js';
 import {saveDocument, saveRecord} from '../records/parts.js';
 import {statusLine} from '../records/progress.js';
+import {hasChanged, keepReadersPlace} from '../refresh.js';
 import {missingRulesNote} from '../rules/saved-with.js';
 import {hasCase} from '../same-case.js';
 
@@ -105,6 +106,8 @@ function show(tools, answers, earlier) {
   let isClosed = false;
   let wantsAll = false;
   let acting = Promise.resolve();
+  /** @type {Concern['result'] | undefined} */
+  let shownResult;
 
   const [first, rest, details] = [0, 1, 2].map(() => questionList(shown, changed, () => listOf(answers.signs).length > 0));
   const [notes, card, grounds, paper] = [0, 1, 2, 3].map(() => element('div', {}));
@@ -253,7 +256,7 @@ function show(tools, answers, earlier) {
   function showAnswer({result, record, errors}, hasQuestions) {
     const {summary, form} = result;
     // An answer that leaves out the note or the topics is shown only if it is already urgent.
-    const hasAnswer = form.started && (!(errors.known || errors.topics) || summary.danger || urgency(summary, result.clocks).look === 'today');
+    const hasAnswer = form.started && (!(errors.known || errors.topics) || summary.danger || urgency(summary).look === 'today');
     showDanger(dangerIn(result));
     if (!hasAnswer) {
       card.replaceChildren(startCard(errors.known ? 'Your note has not been read' : START, form, tools.old()));
@@ -271,6 +274,7 @@ function show(tools, answers, earlier) {
   /** @param {Concern} concern @param {import('../concern-entries.js').Entries} others */
   function showConcern(concern, others) {
     const values = shownAnswers(answers, concern);
+    shownResult = concern.result;
     const questions = concernQuestions(answers, values, concern, others.suggested, tools, wantsAll);
     // A copy includes the saved answers to questions that are no longer asked.
     const all = concernQuestions(answers, values, concern, others.suggested, tools, true);
@@ -292,6 +296,7 @@ function show(tools, answers, earlier) {
 
   /** @param {Rejected} rejected @param {import('../types').Summary | null} danger */
   function showRejected(rejected, danger) {
+    shownResult = undefined;
     notesRead.delete(answers);
     showErrors([{text: `This page cannot give an answer: ${rejected.message}`}], {focus: false});
     // The questions that are on the screen stay, so that the answer that caused this can be changed.
@@ -306,9 +311,10 @@ function show(tools, answers, earlier) {
 
   /**
    * An older answer never takes the place of a newer one.
+   * @param {boolean} [isRefresh] whether only the time has changed
    * @returns {Promise<Concern | null | undefined>} null if there is no record, and undefined if the answers have changed again
    */
-  async function update() {
+  async function update(isRefresh = false) {
     const mine = ++latest;
     markOutOfDate(card, true);
     /** @type {() => Concern | null} */
@@ -333,13 +339,33 @@ function show(tools, answers, earlier) {
     if (mine !== latest || isClosed)
       return undefined;
     markOutOfDate(card, false);
-    const concern = draw();
+    const concern = isRefresh ? keepReadersPlace(node, draw) : draw();
     tools.checkFields().catch(tools.fail);
     return concern;
   }
 
+  /** Entries that are not saved yet are dated now, so only the summary and the date show whether the answer has changed. */
+  async function refreshAnswer() {
+    const old = shownResult;
+    if (!old || isClosed)
+      return;
+    const result = await concernOf(answers, tools, cache).then(concern => concern.result, error => {
+      if (error instanceof Rejected)
+        return null;
+      throw error;
+    });
+    if (old !== shownResult || isClosed)
+      return;
+    if (result && result.policy.on === old.policy.on && !hasChanged(old.summary, result.summary))
+      shownResult = result;
+    else
+      await update(true);
+  }
+
+  const refresh = () => acting = acting.then(refreshAnswer).catch(tools.fail);
+
   notesRead.delete(answers);
-  return {node, title: TITLE, ready: update().then(() => {}), close() {
+  return {node, title: TITLE, ready: update().then(() => {}), refresh, answeredAt: () => shownResult?.at, close() {
     isClosed = true;
     pointer.close();
   }};

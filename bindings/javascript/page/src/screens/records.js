@@ -2,6 +2,7 @@
 /* eslint-env browser */
 // One list of what is due across several saved records.
 import {markOutOfDate} from '../busy.js';
+import {clicksIn} from '../clicks.js';
 import {rememberDanger} from '../danger-memory.js';
 import {dangerIn, mostCertain} from '../danger.js';
 import {button, element, paragraph} from '../elements.js';
@@ -14,6 +15,7 @@ import {dueList, rowsOf} from '../records/due-list.js';
 import {fileName, listDue, saveCalendar} from '../records/parts.js';
 import {loadRecord} from '../records/record-screen.js';
 import {savedFilesField} from '../records/saved-files-field.js';
+import {hasChanged, keepReadersPlace} from '../refresh.js';
 import {missingRulesNote} from '../rules/saved-with.js';
 
 /** @typedef {import('../types').Opened & {name: string, file: string}} Listed */
@@ -120,6 +122,10 @@ export function records(tools) {
   const loading = element('p', {class: 'govuk-body', id: 'loading'}, 'Loading your records. This can take a few seconds.');
   const node = element('div', {class: 'sg-record'}, element('h1', {class: 'govuk-heading-l', tabindex: -1}, TITLE), loading, page);
   let latest = 0;
+  /** @type {any} the library's answer that is on the screen */
+  let shown = null;
+  const clicked = clicksIn(node);
+  const ask = () => listDue(listFiles(), {'with-tables': true}, tools);
 
   /** @param {Row} row @param {string} [about] */
   const link = ({listed: {screen, answers, name}, record}, about) => element('button',
@@ -149,7 +155,7 @@ export function records(tools) {
    * @param {Row[]} rows
    * @param {any} answer
    */
-  function results(rows, answer) {
+  async function results(rows, answer) {
     const tasks = rowsOf(answer);
     const missing = answer.unreadable.map((/** @type {{source: string}} */ one) => `“${one.source}”`);
     const warnings = answer.warnings.map((/** @type {{record: string, message: string}} */ one) => `${one.record}: ${one.message}`);
@@ -169,21 +175,23 @@ export function records(tools) {
         button('Save the spreadsheet', () => saveSpreadsheet().catch(tools.fail)),
         button(tasks.some(task => task.due) ? 'Add to my calendar' : 'Update my calendar',
           () => saveCalendar(listFiles(), rows.length === 1 ? rows[0].record.id : null, tools, chosenOwner()).catch(tools.fail)),
-        button('Print', () => window.print()), button('Close these records', closeAll)),
-      ...dueList(answer, owner => listDue(listFiles(), {'with-tables': true, owner}, tools), linkTask, choice, tools.fail),
+        button('Print', tools.print), button('Close these records', closeAll)),
+      ...await dueList(answer, owner => listDue(listFiles(), {'with-tables': true, owner}, tools), linkTask, choice, tools.fail),
       element('h2', {class: `govuk-heading-m ${FOR_EVERYONE}`}, 'Records in this list'),
       element('ul', {class: `govuk-list govuk-body-s ${FOR_EVERYONE}`, id: 'other-records'}, ...rows.map(recordItem)),
     ];
   }
 
-  async function draw() {
+  /** @param {any} [refreshed] a newer answer about the same files */
+  async function draw(refreshed) {
     const mine = ++latest;
     markOutOfDate(page, true);
     loading.hidden = page.hasChildNodes();
     const errors = [...await readWaiting(), ...[...unread.values()].map(one => one.reason)];
-    const answer = listed.length > 0 ? await listDue(listFiles(), {'with-tables': true}, tools) : null;
+    const answer = refreshed ?? (listed.length > 0 ? await ask() : null);
     /** @type {Row[]} */
     const rows = [];
+    /** @type {(import('../types').Summary | null)[]} */
     const dangers = [];
     if (mine !== latest)
       return;
@@ -203,20 +211,41 @@ export function records(tools) {
       if (mine !== latest)
         return;
     }
-    markOutOfDate(page, false);
-    loading.hidden = true;
-    const danger = mostCertain(dangers);
-    page.replaceChildren(
-      ...rows.length > 0 ? results(rows, answer) : [paragraph('Open the records that you saved from this page to see what is due.')],
-      savedFilesField(tools, rows.length > 0 ? 'Add more records' : 'Choose your saved records'));
-    tools.showDanger(danger);
-    showErrors(errors.map(text => ({text})));
+    const content = rows.length > 0 ? await results(rows, answer) : [paragraph('Open the records that you saved from this page to see what is due.')];
+    await clicked();
+    if (mine !== latest)
+      return;
+    const replace = () => {
+      markOutOfDate(page, false);
+      loading.hidden = true;
+      page.replaceChildren(...content, savedFilesField(tools, rows.length > 0 ? 'Add more records' : 'Choose your saved records'));
+      tools.showDanger(mostCertain(dangers));
+    };
+    if (refreshed)
+      keepReadersPlace(node, replace);
+    else
+      replace();
+    shown = answer;
+    showErrors(errors.map(text => ({text})), {focus: !refreshed});
     // Without a list, there is no button that would close these.
     if (rows.length === 0)
       unread.clear();
   }
 
-  return {node, title: TITLE, ready: Promise.resolve(), enter: () => draw().catch(tools.fail), close() {
+  async function refresh() {
+    const mine = latest;
+    if (!shown || page.hasAttribute('aria-busy'))
+      return;
+    const answer = await ask();
+    if (mine !== latest)
+      return;
+    if (hasChanged(shown, answer))
+      await draw(answer);
+    else
+      shown = answer;
+  }
+
+  return {node, title: TITLE, ready: Promise.resolve(), refresh, answeredAt: () => shown?.at, enter: () => draw().catch(tools.fail), close() {
     latest++;
   }};
 }

@@ -143,7 +143,7 @@ export const year = tools => officeScreen(tools, ({refresh, showError}) => {
   const actions = element('div', {class: 'sg-buttons sg-screen'},
     button('Draft the yearly report', () => tools.go('report'), true),
     saveButton('Save overdue and upcoming work (CSV)', () => ['overdue-and-upcoming', {csv: 'late'}]), agenda,
-    button('Print', () => window.print()));
+    button('Print', tools.print));
   const more = details('See other tables, such as attendance and the fund', tables.node, table,
     element('div', {class: 'sg-buttons sg-screen'},
       saveButton('Save this table (CSV)', () => [office.chosen.table, {csv: office.chosen.table}]),
