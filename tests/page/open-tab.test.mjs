@@ -98,13 +98,15 @@ test('Print and Copy work the answer out again', async () => {
 });
 
 test('an answer that could not be worked out again has its own time, on paper and in a copy', async () => {
-  const page = await openRecords(await pages.open('', MONDAY), [RETURNED]);
-  const stamp = await page.evaluate(ms => {
-    window.passTime(ms);
-    dispatchEvent(new Event('beforeprint'));
-    return document.getElementById('printed').textContent;
-  }, 48 * HOUR);
-  assert.equal(stamp, 'Answer as at Monday 9 November 2026 at 12:41. Printed on Wednesday 11 November 2026 at 12:41');
+  for (const records of [[RETURNED], [RETURNED, ACTIONS]]) {
+    const page = await openRecords(await pages.open('', MONDAY), records);
+    const stamp = await page.evaluate(ms => {
+      window.passTime(ms);
+      dispatchEvent(new Event('beforeprint'));
+      return document.getElementById('printed').textContent;
+    }, 48 * HOUR);
+    assert.equal(stamp, 'Answer as at Monday 9 November 2026 at 12:41. Printed on Wednesday 11 November 2026 at 12:41');
+  }
   const text = asText('A record', [], await evaluate(pages, RETURNED, '2026-11-09T12:41'), {now: () => '2026-11-11T09:05', version: '1'});
   assert.match(text, /^A record, Monday 9 November 2026 at 12:41\n/);
 });

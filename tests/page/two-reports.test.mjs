@@ -19,11 +19,12 @@ let withNotes;
 before(async () => {
   pages = await start();
   // The library reads a note when it is added.
-  withNotes = recordOf('concern', 'C-1', OPEN_CASE);
+  let record = recordOf('concern', 'C-1', OPEN_CASE);
   for (const [at, text] of [['2026-12-22', 'She has an unexplained bruise on her arm.'], ['2026-12-23', 'She said that her uncle touched her.']]) {
-    ({record: withNotes} = await pages.program.ask({'safeguard-request': 1, verb: 'record-add', policy: 'leeds', now: '2026-12-24T05:40',
-      input: withNotes, type: 'note', fields: {at, text}}));
+    ({record} = await pages.program.ask({'safeguard-request': 1, verb: 'record-add', policy: 'leeds', now: '2026-12-24T05:40',
+      input: record, type: 'note', fields: {at, text}}));
   }
+  withNotes = record;
 });
 after(() => pages.close());
 

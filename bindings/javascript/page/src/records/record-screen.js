@@ -339,7 +339,7 @@ function show(screen, tools, answers, earlier) {
     try {
       const evaluation = await evaluate(old.record);
       if (!hasChanged(old.evaluation, evaluation)) {
-        old.evaluation = evaluation;
+        Object.assign(old.evaluation, evaluation);
         return;
       }
       const view = await viewOf(old.record);

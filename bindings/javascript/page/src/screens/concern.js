@@ -357,7 +357,7 @@ function show(tools, answers, earlier) {
     if (old !== shownResult || isClosed)
       return;
     if (result && result.policy.on === old.policy.on && !hasChanged(old.summary, result.summary))
-      shownResult = result;
+      Object.assign(old, {at: result.at});
     else
       await update(true);
   }

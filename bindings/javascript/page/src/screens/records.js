@@ -242,7 +242,7 @@ export function records(tools) {
     if (hasChanged(shown, answer))
       await draw(answer);
     else
-      shown = answer;
+      Object.assign(shown, answer);
   }
 
   return {node, title: TITLE, ready: Promise.resolve(), refresh, answeredAt: () => shown?.at, enter: () => draw().catch(tools.fail), close() {
