@@ -31,7 +31,7 @@ def list_of(name: str) -> Json:
 
 
 def row_of(names: list[str]) -> Json:
-    flags = 'overdue', 'assumed', 'proposed', 'later_round', 'suggested'
+    flags = 'overdue', 'assumed', 'proposed', 'later_round', 'suggested', 'stalled'
     types = {'count': 'integer', **dict.fromkeys(flags, 'boolean')}
     return object_of(**{name: {'type': [types.get(name, 'string'), 'null']} for name in names})
 
@@ -44,7 +44,7 @@ def add_row_types(defs: Json) -> None:
              'started overdue left urgency later_round assumed proposed basis last checklist_due suggested'),
             ('alarm', 'alarms', record + 'checklist_id code message'),
             ('unreadable-record', 'unreadable', record + 'source code message remedy'),
-            ('record-warning', 'warnings', record + 'message'),
+            ('record-warning', 'warnings', record + 'message stalled'),
             ('open-process', 'matters', record + 'kind stage name holder since'),
             ('not-listed', 'not_listed', 'count overdue message')):
         defs[name] = {**row_of(members.split()), 'additionalProperties': True}

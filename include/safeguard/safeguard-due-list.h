@@ -24,7 +24,7 @@ G_BEGIN_DECLS
  * @SAFEGUARD_DUE_STATE_EXPIRES: something that ends by itself
  * @SAFEGUARD_DUE_STATE_NO_DATE: an open task with no date
  * @SAFEGUARD_DUE_STATE_SUGGESTED: a task whose date is not a deadline
- * @SAFEGUARD_DUE_STATE_CHECK: an entry that needs checking
+ * @SAFEGUARD_DUE_STATE_CHECK: an entry that needs checking, or a record that may have stalled
  *
  * What kind of row a [class@DueRow] is. The values do not give the order of the rows.
  *

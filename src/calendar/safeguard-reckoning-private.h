@@ -58,3 +58,7 @@ gboolean safeguard_reckon_is_planned (const SafeguardTimescaleRule *rule, Safegu
  * years 1 to 9999. */
 SafeguardDayNumber
 safeguard_reckon_add_calendar (SafeguardDayNumber day, const SafeguardLimit *limit, int n);
+/* The last date of @wait, such as "2 weeks". Returns 0 if it is NULL or "none", or if @calendar is
+ * NULL or lacks the year. */
+SafeguardDayNumber
+safeguard_reckon_wait (SafeguardCalendar *calendar, SafeguardMoment from, const char *wait);

@@ -461,3 +461,16 @@ safeguard_reckon_next (const SafeguardTimescaleRule *rule,
   /* The period that the day after the end of this one lies in. */
   return find_period (rule, calendar, start->day, due->day + 1, &due->day, error);
 }
+
+SafeguardDayNumber
+safeguard_reckon_wait (SafeguardCalendar *calendar, SafeguardMoment from, const char *wait)
+{
+  SafeguardTimescaleRule rule = {.after_hours = -1, .excludes = SAFEGUARD_EXCLUDES_STATUTORY};
+  SafeguardDue due;
+
+  return calendar != NULL && wait != NULL && safeguard_limit_parse (wait, &rule.limit)
+                 && safeguard_reckon_due (&rule, calendar, &from, 0, &SAFEGUARD_MOMENT_NONE,
+                                          G_MININT64, &due, NULL)
+             ? due.day
+             : 0;
+}

@@ -67,6 +67,7 @@ safeguard_kept_record_free (SafeguardKeptRecord *record)
   g_free (record->own_id);
   g_free (record->stored_id);
   g_clear_pointer (&record->warnings, g_ptr_array_unref);
+  g_free (record->stall);
   g_free (record);
 }
 

@@ -3,6 +3,7 @@
 
 #include "safeguard-bundled-images-private.h"
 #include "safeguard-ids-private.h"
+#include "safeguard-limit-private.h"
 #include "safeguard-packs.h"
 
 #define DEFAULTS "/org/safeguard/defaults/record-steps.yaml"
@@ -165,6 +166,39 @@ safeguard_step_wording_fill (const SafeguardLayers *layers,
   return g_string_free (text, FALSE);
 }
 
+/* Hours and school days cannot be counted from a date alone. */
+static gboolean
+is_wait (const char *text)
+{
+  SafeguardLimit limit;
+
+  return text != NULL && safeguard_limit_parse (text, &limit) && limit.unit <= SAFEGUARD_UNIT_YEARS
+         && limit.unit != SAFEGUARD_UNIT_HOURS && limit.unit != SAFEGUARD_UNIT_SCHOOL_DAYS;
+}
+
+const char *
+safeguard_step_wording_peek_wait (const SafeguardLayers *layers,
+                                  const char *kind,
+                                  const char *step,
+                                  const char *key,
+                                  gboolean *is_default)
+{
+  const char *own = safeguard_step_wording_peek (layers, kind, step, key);
+  const char *usual = find_text (find_default (kind, step), key);
+
+  *is_default = own == usual || !is_wait (own);
+
+  return *is_default ? usual : own;
+}
+
+static void
+check_wait (const SafeguardNode *node, SafeguardIssueLog *log)
+{
+  if (node != NULL && !is_wait (safeguard_node_as_text (node, NULL)))
+    safeguard_node_complain (node, log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+                             "expected a wait, such as '3 months', '20 working days' or 'none'");
+}
+
 /* @changes can only have the keys of @defaults. Any step can have an owner, and none a `rule`. */
 static void
 check_changes (const SafeguardNode *changes, const SafeguardNode *defaults, SafeguardIssueLog *log)
@@ -186,6 +220,7 @@ check_changes (const SafeguardNode *changes, const SafeguardNode *defaults, Safe
     safeguard_node_as_integer (safeguard_node_get (changes, "order"), 0, MAX_ORDER, log, &order);
   if (is_step && safeguard_node_get (changes, "max-age") != NULL)
     safeguard_node_as_integer (safeguard_node_get (changes, "max-age"), 0, G_MAXINT8, log, &age);
+  check_wait (safeguard_node_get (changes, "stalls-after"), log);
   if (is_step)
     safeguard_node_check_texts (changes, (const char *const *)keys->pdata, log);
   else

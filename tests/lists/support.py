@@ -34,6 +34,13 @@ def late_concern(id='C1'):
     return make('concern', id, ('referral-received', {'at': '2026-07-01'}))
 
 
+def stalled_risk(id='R1'):
+    """It was raised in June, and has never been scored."""
+    record = safeguard.Area.open('kent', now='2026-06-01T10:00').create('risk', id)
+    record.add('raised', what='Too few staff', owner='police')
+    return record
+
+
 def action(reference, **fields):
     return 'action-agreed', {'action': reference, 'what': 'Brief all staff', 'owner': 'police', 'due': '2026-12-15',
                              **fields}

@@ -10,7 +10,7 @@ import unittest
 from datetime import datetime
 
 from server import Server
-from support import FolderTest, action, late_concern, late_incident, make, meeting, run
+from support import FolderTest, action, late_concern, late_incident, make, meeting, run, stalled_risk
 from test_pages import CLOCK, read_page, write_files
 from test_pages import run as run_page
 
@@ -28,7 +28,7 @@ PROGRAMS = {
 class EveryLanguage(FolderTest):
     def test_they_agree(self):
         records = [make('concern', 'D1', ('facts', {'immediate-danger': 'yes'})), late_concern(), late_incident(),
-                   meeting('M1', action('A1'), action('A2', due='2026-12-08'))]
+                   meeting('M1', action('A1'), action('A2', due='2026-12-08')), stalled_risk()]
         texts = [*(record.to_json() for record in records), late_concern('C2').to_json()[:-9]]
         top = self.write({**{f'records/{n}/{n}.json': text for n, text in enumerate(texts)},
                           'records/logo.png': b'\x89PNG\r\n'})
@@ -52,7 +52,8 @@ class EveryLanguage(FolderTest):
                               capture_output=True, text=True, check=False)
         rows = list(csv.reader(io.StringIO(done.stdout)))[1:]
         self.assertEqual(([f'{row[1]}: {row[3]}' for row in rows], done.returncode), (expected[1:-1], 1))
-        self.assertLessEqual({'danger', 'unreadable', 'overdue', 'today', 'due', 'no-date'}, {row[0] for row in rows})
+        self.assertLessEqual({'danger', 'unreadable', 'overdue', 'today', 'due', 'no-date', 'check'},
+                             {row[0] for row in rows})
         self.assertTrue(json.loads(run('show', top / 'records', '--at', NOW, '--json').stdout)['incomplete'])
 
         with Server() as server:

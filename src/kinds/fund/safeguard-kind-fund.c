@@ -218,6 +218,14 @@ add_types (const SafeguardContext *context, GStrvBuilder *out)
     g_strv_builder_add (out, safeguard_fund_type_text ((SafeguardFundType)type));
 }
 
+/* A fund can be quiet for months, which matters only while a contribution is unpaid. */
+static gboolean
+can_stall (SafeguardResult *result, const SafeguardItemParts *task)
+{
+  return task != NULL
+         && g_strcmp0 (task->act, safeguard_fund_type_text (SAFEGUARD_FUND_RECEIVED)) == 0;
+}
+
 const SafeguardKind safeguard_kind_fund = {
     .name = "fund",
     .max_events = SAFEGUARD_FUND_MAX_EVENTS,
@@ -233,4 +241,5 @@ const SafeguardKind safeguard_kind_fund = {
     .propose = safeguard_fund_propose,
     .add_tables = add_tables,
     .convert = safeguard_fund_convert,
+    .can_stall = can_stall,
 };

@@ -158,7 +158,8 @@ export function records(tools) {
   async function results(rows, answer) {
     const tasks = rowsOf(answer);
     const missing = answer.unreadable.map((/** @type {{source: string}} */ one) => `“${one.source}”`);
-    const warnings = answer.warnings.map((/** @type {{record: string, message: string}} */ one) => `${one.record}: ${one.message}`);
+    const warnings = answer.warnings.filter((/** @type {{stalled?: boolean}} */ one) => !one.stalled)
+      .map((/** @type {{record: string, message: string}} */ one) => `${one.record}: ${one.message}`);
     /** @type {import('../records/due-list.js').Link} */
     const linkTask = task => {
       const row = rows.find(one => isRecord(one, task.area, task.kind, task.record));
