@@ -2163,12 +2163,15 @@ timescales:
     cite: {document: report, section: Children going missing}
   tracking-checks:
     name: Checks on a child who moved away and was not found
-    repeats: {times: 2, per: year}
+    limit: at once
+    repeats: {every: 6 months}
     starts: child-not-located
     met-by: tracking-checks-run
     falls-away-with: [child-located, school-age-ended]
     holder: local-authority
-    note: the report says twice a year, until the child is found or is over school age
+    note: >-
+      the report says twice a year, until the child is found or is over school age. It gives no time for the first
+      checks, so libsafeguard suggests that they are run at once
     cite: {document: report, section: Children Missing from Education}
   private-fostering-awareness:
     name: The Board makes private fostering known

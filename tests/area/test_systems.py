@@ -138,13 +138,14 @@ class Systems(unittest.TestCase):
     def test_tracking_children_missing_education(self):
         concern = make(STOCKPORT_2017, 'concern', event('child-not-located', at='2017-05-02'),
                        event('tracking-checks-run', at='2017-06-01'))
-        self.assertEqual(to_do(concern)['tracking-checks-run'].due, date(2018, 5, 1))
+        self.assertEqual(to_do(concern)['tracking-checks-run'].due, date(2017, 12, 1))
 
         record = process(STOCKPORT_2017, 'missing-education', at='2017-05-02')
         self.assertEqual(to_do(record)['safety-considered'].urgency, 'today')
-        for day, year in ('2017-06-01', 2018), ('2017-12-01', 2019):
+        self.assertEqual(to_do(record)['tracking-checks-run'].due, date(2017, 5, 2))
+        for day, due in ('2017-06-01', date(2017, 12, 1)), ('2017-12-01', date(2018, 6, 1)):
             record.add('tracking-checks-run', at=day)
-            self.assertEqual(to_do(record)['tracking-checks-run'].due, date(year, 5, 1))
+            self.assertEqual(to_do(record)['tracking-checks-run'].due, due)
         record.add('school-age-ended')
         self.assert_closes(record)
 

@@ -517,8 +517,8 @@ class TheDatesOf201718(Documents):
         for clock, start, expected in (
                 # Some looked-after children in permanent placements are reviewed once a year.
                 ('yearly-review-in-a-permanent-placement', '2018-03-01', '2019-03-01'),
-                # A child who moved away and was not found: two checks a year.
-                ('tracking-checks', '2018-03-01', '2019-02-28'),
+                # A child who moved away and was not found: the first checks are due at once.
+                ('tracking-checks', '2018-03-01', '2018-03-01'),
                 # The missing from home hub has a meeting on risks each week.
                 ('missing-risk-meeting', '2018-03-01', '2018-03-07'),
                 ('threat-meeting', '2019-03-01', '2019-03-02'),
