@@ -67,7 +67,7 @@ begins_care (GArray *rows, int open, const SafeguardCaseRow *episode)
 static void
 join_episodes (GArray *rows)
 {
-  int open = -1;
+  int open = -1, latest = -1;
   SafeguardCaseRow last = {0};
 
   for (guint i = 0, n = rows->len; i < n; i++)
@@ -76,8 +76,12 @@ join_episodes (GArray *rows)
 
       if (episode.kind != SAFEGUARD_CASE_CARE_EPISODE)
         continue;
-      if (safeguard_case_episode_is_false_start (&last, &episode))
-        episode.says &= (guint8)~SAFEGUARD_CASE_BEGINS_CARE;
+      if (safeguard_case_episodes_are_rejoined (&last, &episode))
+        {
+          episode.says &= (guint8)~SAFEGUARD_CASE_BEGINS_CARE;
+          open = latest;
+          safeguard_case_row_at (rows, (guint)open)->to = 0;
+        }
       last = episode;
       if (begins_care (rows, open, &episode))
         {
@@ -87,7 +91,7 @@ join_episodes (GArray *rows)
             safeguard_case_row_at (rows, (guint)open)->to = episode.from;
           /* If the file starts partway through care, the start date is unknown. */
           append (rows, &episode, SAFEGUARD_CASE_CARE, is_start ? 0 : SAFEGUARD_CASE_LATEST);
-          open = (int)rows->len - 1;
+          open = latest = (int)rows->len - 1;
         }
       if ((episode.says & SAFEGUARD_CASE_MOVES) != 0)
         append (rows, &episode, SAFEGUARD_CASE_PLACEMENT, 0);

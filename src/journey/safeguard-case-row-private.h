@@ -37,6 +37,7 @@ enum
   SAFEGUARD_CASE_MOVES = 1 << 5,        /* to another placement */
   SAFEGUARD_CASE_LOST = 1 << 5,         /* other rows: no file shows the outcome */
   SAFEGUARD_CASE_COUNTED = 1 << 6,      /* the number of earlier ones is known */
+  SAFEGUARD_CASE_CONTINUES = 1 << 6,    /* episode: it began with a change during care */
   SAFEGUARD_CASE_VISITS_KNOWN = 1 << 7, /* care: the file has a column for the latest visit */
   /* Referral: this is only the start of a case in a list of children in need. */
   SAFEGUARD_CASE_NOT_A_REFERRAL = 1 << 1,
@@ -79,15 +80,34 @@ safeguard_case_row_is_referral (const SafeguardCaseRow *row)
   return row->kind == SAFEGUARD_CASE_REFERRAL && (row->says & SAFEGUARD_CASE_NOT_A_REFERRAL) == 0;
 }
 
-/* Whether the episode @next is coded as the start of care, although @last ended on that date with
- * the code for care that goes on. A change to or from short breaks does start a new period. */
+/* Whether the episode @next is coded as the start of care, although @last ended with the code for
+ * care that goes on. A change to or from short breaks does start a new period. */
 static inline gboolean
 safeguard_case_episode_is_false_start (const SafeguardCaseRow *last, const SafeguardCaseRow *next)
 {
-  return last->kind == SAFEGUARD_CASE_CARE_EPISODE && last->to == next->from
+  return last->kind == SAFEGUARD_CASE_CARE_EPISODE
          && (last->says & SAFEGUARD_CASE_CARE_GOES_ON) != 0
          && (next->says & SAFEGUARD_CASE_BEGINS_CARE) != 0
          && ((last->says ^ next->says) & SAFEGUARD_CASE_SHORT_BREAKS) == 0;
+}
+
+/* Whether the episode @last is coded as the end of care, although @next began with a change during
+ * care. */
+static inline gboolean
+safeguard_case_episode_is_false_end (const SafeguardCaseRow *last, const SafeguardCaseRow *next)
+{
+  return last->kind == SAFEGUARD_CASE_CARE_EPISODE && (last->says & SAFEGUARD_CASE_ENDS_CARE) != 0
+         && (next->says & SAFEGUARD_CASE_CONTINUES) != 0;
+}
+
+/* If the codes disagree and no day is missing, care is taken to have gone on. That keeps an overdue
+ * review on the list. */
+static inline gboolean
+safeguard_case_episodes_are_rejoined (const SafeguardCaseRow *last, const SafeguardCaseRow *next)
+{
+  return last->to == next->from && ((last->says ^ next->says) & SAFEGUARD_CASE_SHORT_BREAKS) == 0
+         && (safeguard_case_episode_is_false_start (last, next)
+             || safeguard_case_episode_is_false_end (last, next));
 }
 
 /* The kinds of work that the files record. Other kinds are never reported as late. */

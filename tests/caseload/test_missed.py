@@ -85,9 +85,18 @@ class MissedTest(unittest.TestCase):
         self.assertEqual(self.totals(episodes('20/03/2024', 'X1', 'S'))['measures'],
                          self.totals(episodes('20/03/2024', 'X1', 'P'))['measures'])
         self.assertEqual(len(self.faults(episodes('20/03/2024', 'X1', 'S'))), 1)
-        for codes in ('20/03/2024', 'E4A', 'S'), ('19/03/2024', 'X1', 'S'), ('20/03/2024', 'X1', 'S', 'V4'):
+        for codes in ('20/03/2024', 'E4A', 'S'), ('20/03/2024', 'X1', 'S', 'V4'):
             self.assertNotIn(overdue, duties(*codes))
             self.assertEqual(self.faults(episodes(*codes)), [])
+        for began in 'PLTUB':
+            with self.subTest('an ending is followed by a change', began=began):
+                clash, clean = ('20/03/2024', 'E8', began), ('20/03/2024', 'X1', began)
+                self.assertIn(overdue, duties(*clash))
+                self.assertEqual(duties(*clash), duties(*clean))
+                self.assertEqual(self.totals(episodes(*clash))['measures'], self.totals(episodes(*clean))['measures'])
+                self.assertEqual([len(self.faults(episodes(*codes))) for codes in (clash, clean)], [1, 0])
+        for codes in ('19/03/2024', 'X1', 'S'), ('19/03/2024', 'E8', 'P'):
+            self.assertEqual(len(self.faults(episodes(*codes))), 1)
 
     def test_a_child_who_died_or_turned_18(self):
         case = referral('2023-10-16', assessment=begun('2023-10-16'))
@@ -373,6 +382,7 @@ class MissedTest(unittest.TestCase):
                 ('148', EPISODES + 'A,05/06/2023,S,C2,,E4A\n'),
                 ('142', EPISODES + 'A,05/06/2023,S,C2,,\nA,05/09/2023,S,C2,,\n'),
                 ('431', EPISODES + 'A,05/06/2023,S,C2,05/09/2023,X1\nA,05/09/2023,S,C2,,\n'),
+                ('432', EPISODES + 'A,05/06/2023,S,C2,05/09/2023,E8\nA,05/09/2023,P,C2,,\n'),
                 ('501', EPISODES + 'A,05/06/2023,S,C2,05/10/2023,E4A\nA,05/09/2023,S,C2,,\n')):
             with self.subTest(number):
                 name = 'a.xml' if text.startswith('<') else 'a.csv'

@@ -49,18 +49,38 @@ describe_work (const SafeguardCaseRow *first, const SafeguardCaseRow *then)
   return nothing;
 }
 
-/* There is no error if one ends before the other begins. Two with the same date are one record. */
+/* For two records that do not overlap. Only episodes of care can disagree. */
+static SafeguardCaseWrong
+describe_codes (const SafeguardCaseRow *first, const SafeguardCaseRow *then)
+{
+  gboolean is_false_start = safeguard_case_episode_is_false_start (first, then);
+
+  if (!is_false_start && !safeguard_case_episode_is_false_end (first, then))
+    return nothing;
+  if (!safeguard_case_episodes_are_rejoined (first, then))
+    return (SafeguardCaseWrong){
+        NULL, "the reason why an episode of care started disagrees with the reason why the last "
+              "one ended, about whether care went on. Check both episodes' codes and dates"};
+  if (is_false_start)
+    return (SafeguardCaseWrong){
+        "431", "an episode of care starts with S on the date when the last one ended with X1. "
+               "They are counted as one period of care, with a change of placement"};
+
+  return (SafeguardCaseWrong){
+      "432", "an episode of care starts with a change of placement or legal status on the date "
+             "when the last one ended care. They are counted as one period of care"};
+}
+
+/* Two with the same date are one record. */
 static SafeguardCaseWrong
 describe (const SafeguardCaseRow *first, const SafeguardCaseRow *then)
 {
   gboolean plans = first->kind == SAFEGUARD_CASE_PLAN;
 
-  if (safeguard_case_episode_is_false_start (first, then))
-    return (SafeguardCaseWrong){
-        "431", "an episode of care starts with S on the date when the last one ended with X1. "
-               "They are counted as one period of care, with a change of placement"};
-  if (first->from == then->from || (first->to != 0 && first->to <= then->from))
+  if (first->from == then->from && first->to != then->from)
     return nothing;
+  if (first->to != 0 && first->to <= then->from)
+    return describe_codes (first, then);
   if (first->kind == SAFEGUARD_CASE_ASSESSMENT || first->kind == SAFEGUARD_CASE_ENQUIRY)
     return describe_work (first, then);
   if (first->to == 0 && then->to == 0 && plans)

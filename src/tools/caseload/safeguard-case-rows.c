@@ -211,6 +211,8 @@ read_codes (const SafeguardCaseFrame *frame)
 
   if (g_ascii_toupper (began[0]) == 'S')
     says |= SAFEGUARD_CASE_BEGINS_CARE;
+  else if (began[0] != '\0')
+    says |= SAFEGUARD_CASE_CONTINUES;
   if (began[0] != '\0' && g_ascii_toupper (began[0]) != 'L')
     says |= SAFEGUARD_CASE_MOVES;
   if (safeguard_case_frame_get (frame, SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED) != 0
