@@ -221,6 +221,7 @@ check_changes (const SafeguardNode *changes, const SafeguardNode *defaults, Safe
   if (is_step && safeguard_node_get (changes, "max-age") != NULL)
     safeguard_node_as_integer (safeguard_node_get (changes, "max-age"), 0, G_MAXINT8, log, &age);
   check_wait (safeguard_node_get (changes, "stalls-after"), log);
+  check_wait (safeguard_node_get (changes, "chased-after"), log);
   if (is_step)
     safeguard_node_check_texts (changes, (const char *const *)keys->pdata, log);
   else

@@ -2,6 +2,7 @@
 """A list asks about an open record in which nothing has been entered for 3 months."""
 import json
 import unittest
+from datetime import date
 
 import safeguard
 from support import AREA, DOOR, NOW, FolderTest, late_concern, run, stalled_risk
@@ -117,6 +118,49 @@ class Stalled(FolderTest):
         self.assertEqual(list_rows(stalled_risk(), '2026-09-02', packs=write('a while')), ['scored'])
         for wait, status in ('2 weeks', 0), ('a while', 1):
             self.assertEqual(run('policy', 'check', write(wait) / 'waits.yaml').returncode, status)
+
+
+class Pressing(FolderTest):
+    def list_today(self, record, day, packs=None):
+        area = safeguard.Area.open('kent', now=f'{day}T12:00', packs=packs)
+        return {row['checklist_id'].split('/')[0] for row in area.list_due([record]) if row['state'] == 'today'}
+
+    def test_a_vote_to_notify_the_national_panel(self):
+        """Five working days after Monday 7 October 2019 is the next Monday."""
+        def open_area(day):
+            return safeguard.Area.open('cheshire-west-and-chester', now=f'{day}T12:00')
+
+        def list_states(day):
+            rows = open_area(day).list_due([record])
+            return [row['state'] for row in rows if row['checklist_id'] == 'notify-panel/vote']
+
+        record, partners = open_area('2019-10-07').create('meeting'), ('local-authority', 'health', 'police')
+        record.add('opened', body='executive')
+        for agency in partners:
+            record.add('attended', person=f'Member for {agency}', agency=agency)
+        record.add('vote', dict.fromkeys(partners, 'yes'), decision='notify-serious-incident', id='vote')
+        self.assertEqual([list_states(day) for day in ('2019-10-11', '2019-10-15', '2020-03-02')],
+                         [['due'], ['today'], ['today']])
+        self.assertEqual(record.evaluate(at='2019-10-11T12:00').next_change.date(), date(2019, 10, 14))
+        record.add('step-done', step='notify-panel/vote')
+        self.assertEqual(list_states('2019-10-15'), [])
+
+    def test_a_pledge_that_is_unpaid_when_its_year_ends(self):
+        pledge = {'from': 'police', 'pence': 900}
+        record = make('fund', '2026-06-01', ('pledged', pledge))
+        self.assertEqual(self.list_today(record, '2027-03-31'), set())
+        self.assertEqual(self.list_today(record, '2027-04-01'), {'contribution-requested', 'received'})
+        self.assertEqual(self.list_today(record, '2029-04-01'), {'contribution-requested', 'received'})
+        self.assertEqual(record.evaluate(at='2027-03-31T12:00').next_change.date(), date(2027, 4, 1))
+
+        packs = self.write({'waits.yaml': OVERLAY % '{fund: {received: {chased-after: 2 months}}}'})
+        self.assertEqual(self.list_today(record, '2027-05-31', packs), set())
+        self.assertIn('received', self.list_today(record, '2027-06-01', packs))
+        area = safeguard.Area.open('kent', now='2027-04-10T12:00', packs=packs)
+        self.assertEqual(area.load(record.to_json()).evaluate().next_change.date(), date(2027, 6, 1))
+
+        record.add('received', pledge)
+        self.assertEqual(self.list_today(record, '2027-04-01'), set())
 
 
 if __name__ == '__main__':

@@ -142,19 +142,19 @@ add_step (const Vote *self, const StepRule *rule, const SafeguardSummaryStep *st
   g_autofree char *passed = rule->urgency >= SAFEGUARD_URGENCY_BY ? say_passed_date (self) : NULL;
   g_autofree char *headline = NULL, *by = NULL;
 
-  /* A notification belongs in the incident's record, so its absence here is not a missed duty. */
+  /* A notification belongs in the incident's record, so its absence here is not a missed duty.
+   * But nobody may have opened that record, so the check is for today. */
   if (passed != NULL)
     {
       parts.headline = headline
           = g_strdup_printf ("Check whether the council notified the national panel by %s. "
                              "If it has not notified, it must do so today if the criteria are met.",
                              passed);
-      parts.by = by
-          = g_strdup_printf ("as soon as you can (the last date for notifying was %s)", passed);
+      parts.by = by = g_strdup_printf ("today (the last date for notifying was %s)", passed);
       parts.to_do_label = "Check whether the national panel was notified.";
       parts.brief = "Check whether the national panel was notified";
       parts.suggested = TRUE;
-      parts.urgency = SAFEGUARD_URGENCY_BY;
+      parts.urgency = SAFEGUARD_URGENCY_TODAY;
     }
   if (self->has_headline && rule->urgency != SAFEGUARD_URGENCY_UNKNOWN)
     {
