@@ -66,6 +66,12 @@ class Stalled(FolderTest):
                 record.add('step-done', step=item.id)
         self.assertEqual(list_rows(record, '2025-12-01'), [None])
 
+    def test_a_referrer_has_its_own_task_after_the_referral_is_accepted(self):
+        facts = {'record-keeper': 'nurse', 'unborn-child': True, 'expected-birth': '2026-06-02'}
+        record = make('concern', '2026-02-02', ('facts', {**facts, 'significant-harm': True}), 'referral-sent',
+                      ('step-done', {'step': 'tell-lead@e1'}), 'referral-decided')
+        self.assertEqual(list_rows(record, '2026-06-20'), ['record-birth@e1'])
+
     def test_records_that_need_no_check(self):
         pledge = {'from': 'police', 'pence': 900}
         for name, record in {
