@@ -41,6 +41,14 @@ test('the list applies matters arising', async () => {
   assert.deepEqual([...new Set((await page.innerText('#due-dates')).match(/\bA\d/g))], ['A2']);
 });
 
+test('a stalled record has its own heading', async () => {
+  const page = await pages.open();
+  const raised = {type: 'raised', at: '2026-06-01', recorded: '2026-06-01T10:00:00+01:00', what: 'Too few staff', owner: 'police'};
+  await choose(page, fileOf('risk.json', {'safeguard-record': 1, 'kind': 'risk', 'id': 'K1', 'area': 'leeds', 'events': [{id: 'e1', ...raised}]}));
+  assert.match(await page.innerText('#stalled'), /K1.*1 Jun 2026.*Score the risk/s);
+  assert.equal((await page.innerText('main')).match(/1 Jun 2026\. This task/g).length, 1);
+});
+
 test('an export is listed, and a partner’s filter keeps shared and protective work', async () => {
   const page = await pages.open();
   const agreed = ['JH to action', 'police', 'probation', 'the safeguarding partners', 'Jo Hill (police); Sam Ali (probation)'].map((owner, index) =>
