@@ -170,6 +170,18 @@ class JoinedNamesTest(unittest.TestCase):
             record.add('return-received', at='2026-10-20', by='Oak Nursery')
         self.assertEqual((caught.exception.code, count_overdue(record)), ('unknown-actor', 1))
 
+    def test_one_school_does_not_respond_for_two_in_a_dispute(self):
+        joined = 'Oak School and Elm School'
+        for party, by, is_awaited in ((joined, 'Oak School', True), (joined, 'Elm School', True),
+                                      (joined, joined, False), (joined, None, False),
+                                      ('Oak Nursery and Infant School', 'Oak Nursery', False)):
+            with self.subTest(party=party, by=by):
+                record = AREA.create('dispute')
+                record.add('raised', at='2026-11-02', by='local-authority', parties=['local-authority', party])
+                record.add('responded', at='2026-11-03', by=by)
+                self.assertEqual(any(item.act == 'responded' and item.state in ('due', 'overdue')
+                                     for item in record.evaluate().checklist), is_awaited)
+
     def test_a_shortening_answers_for_one_organisation(self):
         for asked, by in (('Oak Nursery and Infant School', 'Oak Nursery'),
                           ('Oak School, Old School Road', 'Oak School'), ('Headteacher, Oak School', 'school'),

@@ -9,6 +9,7 @@
 #include "safeguard-event-fields-private.h"
 #include "safeguard-stage-responder-private.h"
 #include "safeguard-join-private.h"
+#include "safeguard-joined-names-private.h"
 #include "safeguard-dispute-steps-private.h"
 #include "safeguard-outsiders-private.h"
 #include "safeguard-roster-private.h"
@@ -567,6 +568,21 @@ read_challenge (Reader *self,
     stage->wanted = wanted;
 }
 
+/* Whether @side was entered as two organisations, and @event is from at most one of them. */
+static gboolean
+is_from_part (const Reader *self, SafeguardEvent *event, const char *side)
+{
+  const char *name = find_own_name (self, event);
+
+  if (name == NULL)
+    return FALSE;
+
+  g_autoptr (SafeguardOrganisation) whole = safeguard_organisation_resolve (self->actors, side);
+  g_autoptr (SafeguardOrganisation) sender = safeguard_organisation_resolve (self->actors, name);
+
+  return safeguard_organisation_names_another (whole, sender);
+}
+
 /* A response from nobody in particular may be from anyone, so no agency is said to be missing. */
 static void
 read_response (const Reader *self, SafeguardDisputeStage *stage, SafeguardEvent *event)
@@ -587,10 +603,14 @@ read_response (const Reader *self, SafeguardDisputeStage *stage, SafeguardEvent 
   /* An agency can put its case to a body, but only the body can respond. */
   if (stage->body != NULL && g_ptr_array_find (self->sides, party, NULL))
     return;
-  if (party != NULL && stage->body == NULL)
-    g_ptr_array_remove (stage->awaited, (gpointer)party);
-  else
-    g_ptr_array_set_size (stage->awaited, 0);
+  for (guint i = stage->awaited->len; i-- > 0;)
+    {
+      const char *side = stage->awaited->pdata[i];
+      gboolean may_be_from_side = party == NULL || party == side;
+
+      if (stage->body != NULL || (may_be_from_side && !is_from_part (self, event, side)))
+        g_ptr_array_remove_index (stage->awaited, i);
+    }
   stage->has_reply = TRUE;
   if (stage->first_reply == NULL)
     stage->first_reply = event;
