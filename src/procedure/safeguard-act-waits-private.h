@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Lets a module put off the move that an act makes, and keep each act with its own round of work.
- */
+/* Lets a module put off an act's move, and keep each act with its own round of work. */
 #pragma once
 
 #include "safeguard-procedure-private.h"
@@ -13,9 +12,7 @@ typedef struct
                      const SafeguardProcedure *procedure,
                      const SafeguardActRule *act,
                      const guint *counts);
-  /* The ids of the earlier acts that do not count for the work that @act is about to begin, or
-   * NULL.
-   */
+  /* The ids of the earlier acts that stop counting when @act happens, or NULL. */
   const char *const *(*list_outdated) (const SafeguardProcedure *procedure,
                                        const SafeguardActRule *act,
                                        const guint *counts);

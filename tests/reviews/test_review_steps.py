@@ -146,7 +146,7 @@ class EarlyActionPlan(unittest.TestCase):
         rest = ' review-written report-sent-before-publication local-review-published'
         moderated = 'actions-completed action-plan-moderated'
         for steps, stage, status in (('actions-completed', 'moderation', 'open'), (moderated, 'sign-off', 'open'),
-                                     (moderated + ' action-plan-signed-off', None, 'closed')):
+                                     (moderated + ' action-plan-signed-off', 'sign-off', 'open')):
             during, after = follow('stockport', early + steps), follow('stockport', early + steps + rest)
             self.assertEqual((during.review.stage, list(during.review.breaches)), ('local-review', []))
             self.assertIn('review-written', open_ids(during))

@@ -100,8 +100,30 @@ class SignOff(unittest.TestCase):
                                      (MET, 'facts-gathered', 'rapid-review-sent')):
             with self.subTest(task):
                 self.assertIn(task, open_ids(follow('stockport', *before, *SIGN_OFF)))
-                self.assertTrue(follow('stockport', *before, *SIGN_OFF, ending).review.closed)
                 self.assertFalse(follow('stockport', *before, *SIGN_OFF, 'reopened', ending).review.closed)
+        self.assertTrue(follow('stockport', *MET, *SIGN_OFF, 'rapid-review-sent').review.closed)
+
+    def test_it_closes_a_further_review_only_if_it_follows_the_findings(self):
+        """Working Together 2023, paragraph 367."""
+        for review, (findings, *rest) in ActionsBeforeFindings.REVIEWS:
+            for pin in None, PIN:
+                with self.subTest(findings=findings, pin=pin):
+                    early = *review, *SIGN_OFF, findings, *rest
+                    self.assertIn('action-plan-signed-off', open_ids(follow('stockport', *early, pin=pin)))
+                    for entries in [*early, 'action-plan-signed-off'], [*review, findings, *SIGN_OFF, findings, *rest]:
+                        self.assertTrue(follow('stockport', *entries, pin=pin).review.closed)
+
+    def test_it_can_be_entered_before_findings_of_the_same_day(self):
+        record = open_area('stockport', None).create('incident')
+        for day, entries in ('02-02', LEARNING), ('06-01', [*SIGN_OFF, 'learning-review-completed']):
+            for entry in entries:
+                record.add(*((entry, {}) if isinstance(entry, str) else entry), at=f'2021-{day}')
+        self.assertEqual(record.evaluate().status, 'closed')
+
+    def test_findings_do_not_undo_a_closure(self):
+        result = follow('stockport', ('imported', {'stage': 'learning-and-actions'}), 'learning-review-decided',
+                        *SIGN_OFF, 'learning-review-completed')
+        self.assertEqual((result.status, find(result, 'action-plan-signed-off').state), ('closed', 'done'))
 
     def test_it_does_not_end_a_review_that_is_decided_afterwards(self):
         for entry, task in (('local-review-decided', 'local-review-commissioned'),
