@@ -194,7 +194,7 @@ public final class AreaResult {
         public boolean suggested() { return suggested; }
         /** The type of event that completes the item. Add it with fields(), and any others that it needs. */
         public String act() { return act; }
-        /** What the event is about. A list, such as "covers", has one value, which add() accepts as a string. */
+        /** What the event is about. An outcome's list, such as "agencies", has one value, which add() accepts as a string. */
         public Map<String, String> fields() {
             Map<String, String> values = new LinkedHashMap<>();
 

@@ -106,8 +106,7 @@ link_outcome (const Outcome *outcome, const SafeguardItemParts *item, GPtrArray 
   if (safeguard_next_step_get_checklist_id (outcome->step) == NULL)
     join_task (steps, outcome->step, item->id);
 
-  /* The form for a tick offers other tasks too, and the name of a review says which note it is of.
-   */
+  /* The form for a tick offers other tasks too, and a review's own name says which note. */
   const char *act = safeguard_next_step_get_act (outcome->step);
   gboolean keeps_name = g_str_equal (act, SAFEGUARD_EVENT_STEP_DONE)
                         || g_str_equal (act, SAFEGUARD_EVENT_NOTE_REVIEWED);

@@ -144,6 +144,7 @@ collect_known (Reading *self)
 
   for (guint i = 0; events != NULL && i < events->len; i++)
     {
+      add_known (self, safeguard_event_get_id (events->pdata[i]));
       add_known (self, safeguard_event_get_by (events->pdata[i]));
       SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (events->pdata[i], NULL))
         {

@@ -99,7 +99,7 @@ test_fields_and_outcomes (void)
   gboolean is_bruise = g_str_equal (safeguard_checklist_item_get_started_by (first), "bruise");
   g_autoptr (SafeguardChecklistItem) review = find_outcome (first, "note-reviewed");
 
-  assert_fields (first, is_bruise ? "{'covers': <['bruise']>}" : "{'covers': <['hunger']>}");
+  assert_fields (first, is_bruise ? "{'covers': <'bruise'>}" : "{'covers': <'hunger'>}");
   assert_fields (review, is_bruise ? "{'note': <'bruise'>}" : "{'note': <'hunger'>}");
   g_assert_cmpstr (safeguard_checklist_item_get_id (review), ==,
                    safeguard_checklist_item_get_id (first));
@@ -111,7 +111,7 @@ test_fields_and_outcomes (void)
   g_autoptr (SafeguardChecklistItem) second
       = find_task (record, SAFEGUARD_CONCERN_EVENT_REPORT_DECIDED);
 
-  assert_fields (second, is_bruise ? "{'covers': <['hunger']>}" : "{'covers': <['bruise']>}");
+  assert_fields (second, is_bruise ? "{'covers': <'hunger'>}" : "{'covers': <'bruise'>}");
 }
 
 static void

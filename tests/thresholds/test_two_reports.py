@@ -50,9 +50,16 @@ class Reports(unittest.TestCase):
         bruise, disclosure = add_notes(record)
         tasks = open_tasks(record, 'report-decided')
         self.assertEqual({entry: task['fields'] for entry, task in tasks.items()},
-                         {bruise: {'covers': [bruise]}, disclosure: {'covers': [disclosure]}})
+                         {bruise: {'covers': bruise}, disclosure: {'covers': disclosure}})
         record.add('report-decided', {**tasks[bruise]['fields'], **NO_HARM})
         self.assertEqual(list(open_tasks(record, 'report-decided')), [disclosure])
+
+    def test_an_id_with_a_comma_is_one_report(self):
+        record = open_case()
+        for report in 'form,7', 'form', '7':
+            record.add('note', at='2025-11-18', id=report, text=BRUISE)
+        record.add('report-decided', {**open_tasks(record, 'report-decided')['form,7']['fields'], **NO_HARM})
+        self.assertEqual(set(open_tasks(record, 'report-decided')), {'form', '7'})
 
     def test_a_shared_form_ticks_only_a_lone_report_or_repeats_of_one_sign(self):
         for signs, is_ticked in ((['neglect'], True), (['neglect', 'neglect'], True),
@@ -77,7 +84,7 @@ class Reports(unittest.TestCase):
         for note in notes:
             task = open_tasks(record, 'report-decided')[note]
             self.assertEqual({one['act']: one['fields'] for one in answer['outcomes'][task['id']]},
-                             {'report-decided': {'covers': [note]}, 'note-reviewed': {'note': note}})
+                             {'report-decided': {'covers': note}, 'note-reviewed': {'note': note}})
             forms = [step['schema'] for step in answer['next_steps']
                      if step['act'] == 'note-reviewed' and task['id'] in step['checklist_ids']]
             self.assertEqual([form['properties']['note']['default'] for form in forms], [note])
@@ -87,7 +94,7 @@ class Reports(unittest.TestCase):
         report = record.add('facts', at='2025-11-18', domestic_abuse=True)
         outcomes = evaluate(record)['outcomes'][open_tasks(record, 'report-decided')[report]['id']]
         self.assertEqual({one['act']: one['fields'] for one in outcomes},
-                         {'report-decided': {'covers': [report]}, 'strategy-discussion': {}})
+                         {'report-decided': {'covers': report}, 'strategy-discussion': {}})
 
     def test_an_answer_that_an_overlay_requires_is_not_copied(self):
         risk = {'name': 'Risk', 'type': 'choice', 'required': True, 'choices': {'low': 'Low', 'high': 'High'}}
