@@ -3,6 +3,7 @@
 import json
 import os
 import pathlib
+import pty
 import re
 import subprocess
 import tempfile
@@ -134,6 +135,20 @@ class Command(unittest.TestCase):
 
     def test_a_number_answers_only_its_own_report(self):
         self.assertEqual(self.add(self.number, 'outcome=no-harm', 'reason=A fall')['covers'], [self.bruise])
+
+    def test_the_prompt_says_which_report_is_the_default(self):
+        keyboard, terminal = pty.openpty()
+        self.addCleanup(os.close, keyboard)
+        self.addCleanup(os.close, terminal)
+        # The date and the report are left as they are, and then the input ends.
+        os.write(keyboard, b'\n\n\x04')
+        subprocess.run([os.environ['SAFEGUARD'], 'add', self.file, self.number, 'report-decided'], stdin=terminal,
+                       stdout=terminal, stderr=terminal, timeout=60)
+        os.write(terminal, b'END')
+        shown = b''
+        while not shown.endswith(b'END'):
+            shown += os.read(keyboard, 4096)
+        self.assertRegex(shown.decode(), r'Default: .*unexplained injury')
 
     def test_a_person_can_name_more(self):
         both = f'covers={self.bruise},{self.disclosure}'
