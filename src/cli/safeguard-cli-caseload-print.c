@@ -3,6 +3,7 @@
 #include "safeguard-cli-caseload-private.h"
 
 #include "safeguard-cli-long-table-private.h"
+#include "safeguard-cli-scroll-private.h"
 #include "safeguard-moment-private.h"
 
 /* How many of each are shown without an option that asks for all. */
@@ -230,7 +231,11 @@ print_notes (const Printer *self, const char *topic, SafeguardTone tone)
 {
   for (guint i = 0; i < safeguard_table_get_n_rows (self->notes); i++)
     if (g_str_equal (get_text (self->notes, i, "topic"), topic))
-      safeguard_page_paragraph (self->page, tone, "", get_text (self->notes, i, "text"));
+      {
+        if (tone == SAFEGUARD_TONE_ALARM)
+          safeguard_page_mark_headline (self->page, tone, get_text (self->notes, i, "text"));
+        safeguard_page_paragraph (self->page, tone, "", get_text (self->notes, i, "text"));
+      }
 }
 
 /* --- one period */

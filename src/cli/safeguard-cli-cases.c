@@ -10,6 +10,7 @@
 #include "safeguard-cli-packs-private.h"
 #include "safeguard-cli-private.h"
 #include "safeguard-cli-progress-private.h"
+#include "safeguard-cli-scroll-private.h"
 #include "safeguard-encoding-private.h"
 #include "safeguard-file-private.h"
 #include "safeguard-json-private.h"
@@ -173,8 +174,13 @@ take_line (Asked *asked, guint rank, char *text)
   /* Danger is printed immediately. */
   if (rank <= RANK_DANGER)
     {
-      safeguard_cli_print_line (stdout, "%s", text);
-      fflush (stdout);
+      SafeguardPage page;
+
+      safeguard_page_open (&page, stdout);
+      if (rank == RANK_DANGER)
+        safeguard_page_mark_headline (&page, SAFEGUARD_TONE_ALARM, text);
+      safeguard_page_line (&page, SAFEGUARD_TONE_PLAIN, text);
+      safeguard_page_close (&page, stdout);
       g_free (text);
       return;
     }

@@ -166,11 +166,24 @@ began_lately (const char *from)
          && moment.day + LATELY > today;
 }
 
+/* A folder can have a timescale's name, so it is taken for a mistake only if there is no date. */
+static gboolean
+is_given_records (void)
+{
+  return options.clock != NULL
+         && (g_str_has_suffix (options.clock, ".json")
+             || (options.from == NULL && g_file_test (options.clock, G_FILE_TEST_IS_DIR)));
+}
+
 static int
 run (SafeguardCommand *command)
 {
   command->omits_readings = !options.readings;
   take_arguments (command);
+  if (is_given_records ())
+    return safeguard_command_misuse (
+        command,
+        "this command is for one timescale, and does not read records\n" SAFEGUARD_CLI_SHOW_FOLDER);
   if (!safeguard_command_check_arguments (command, 0, 0))
     return SAFEGUARD_EXIT_MISUSED;
   if (options.clock == NULL)

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Fits text output into the summary's 25 lines, by shortening and cutting it. */
+/* Fits text output into the summary's 25 lines or a shorter terminal, by shortening and cutting it.
+ */
 #include "safeguard-cli-first-private.h"
 
 guint
@@ -11,6 +12,45 @@ safeguard_page_count_lines (const SafeguardPage *self, gsize from)
     n += self->text->str[i] == '\n' ? 1 : 0;
 
   return n;
+}
+
+guint
+safeguard_page_get_height (const SafeguardPage *self)
+{
+  return MIN (self->n_free_rows, SAFEGUARD_FIRST_SCREEN);
+}
+
+gboolean
+safeguard_page_is_on_short_terminal (const SafeguardPage *self)
+{
+  return self->n_free_rows < SAFEGUARD_FIRST_SCREEN;
+}
+
+void
+safeguard_page_keep_together (SafeguardPage *self, guint first)
+{
+  guint end = MIN (safeguard_page_count_lines (self, 0), SAFEGUARD_FIRST_SCREEN);
+
+  /* The page may have been laid out before, with other lines here. */
+  self->continued &= (1U << MIN (first, end)) - 1;
+  for (guint line = first + 1; line < end; line++)
+    self->continued |= 1U << line;
+}
+
+/* Anything longer scrolls, instead of taking the answer's place. */
+#define MIN_FREE_ROWS 16
+
+void
+safeguard_page_reserve (SafeguardPage *self, const char *text)
+{
+  gsize before = self->text->len;
+
+  if (text == NULL || self->n_free_rows == G_MAXUINT)
+    return;
+  safeguard_page_paragraph (self, SAFEGUARD_TONE_PLAIN, "", text);
+  self->n_free_rows
+      -= MIN (safeguard_page_count_lines (self, before), self->n_free_rows - MIN_FREE_ROWS);
+  g_string_truncate (self->text, before);
 }
 
 /* At least this much of a text is shown, even if the line becomes too long. */
@@ -72,10 +112,13 @@ safeguard_page_more (SafeguardPage *self, guint n, const char *what)
 void
 safeguard_page_cut (SafeguardPage *self, guint below)
 {
-  guint lines = safeguard_page_count_lines (self, 0), most = SAFEGUARD_FIRST_SCREEN - below;
+  guint lines = safeguard_page_count_lines (self, 0),
+        most = safeguard_page_get_height (self) - below;
   gsize end = 0;
+  /* On a short terminal nothing is cut without a count, so cutting one line saves nothing. */
+  gboolean is_short = safeguard_page_is_on_short_terminal (self);
 
-  if (lines <= MAX (most, self->n_advice_lines))
+  if (lines <= MAX (most, self->n_advice_lines + (is_short ? 1 : 0)))
     return;
 
   guint kept = most - 1;
@@ -88,7 +131,7 @@ safeguard_page_cut (SafeguardPage *self, guint below)
     n += self->text->str[end] == '\n' ? 1 : 0;
   g_string_truncate (self->text, end);
   /* Advice that exactly fills the screen leaves no room for the count. */
-  if (kept != most)
+  if (kept != most || is_short)
     safeguard_page_more (self, lines - kept, "lines (see --explain)");
 }
 
@@ -98,7 +141,7 @@ safeguard_page_try_whole (SafeguardPage *self, JsonObject *answer, SafeguardPrin
   gsize before = self->text->len;
 
   print (answer, self);
-  if (safeguard_page_count_lines (self, 0) <= SAFEGUARD_FIRST_SCREEN)
+  if (safeguard_page_count_lines (self, 0) <= safeguard_page_get_height (self))
     return TRUE;
   g_string_truncate (self->text, before);
 

@@ -42,7 +42,7 @@ print_paragraph (FILE *stream, const char *text)
 {
   g_autofree char *line = g_strdelimit (g_strdup (text), "\n", ' ');
 
-  if (safeguard_cli_measure_terminal (stream) != 0)
+  if (safeguard_cli_measure_terminal (stream, NULL) != 0)
     safeguard_cli_print_line (stream, "%s", line);
   else
     fprintf (stream, "%s\n", text);

@@ -36,7 +36,7 @@ static void
 print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
   safeguard_cli_print_suggestions (command, answer, page, print_rest);
-  if (command->explain || safeguard_page_count_lines (page, 0) <= SAFEGUARD_FIRST_SCREEN)
+  if (command->explain || safeguard_page_count_lines (page, 0) <= safeguard_page_get_height (page))
     return;
 
   guint n_questions
@@ -46,7 +46,8 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
    * The steps and a note's suggestions are never cut. */
   g_string_replace (page->text, "\n\n", "\n", 0);
   if (!json_object_has_member (answer, "suggested")
-      && safeguard_page_count_lines (page, 0) <= SAFEGUARD_FIRST_SCREEN + n_questions)
+      && (safeguard_page_is_on_short_terminal (page)
+          || safeguard_page_count_lines (page, 0) <= SAFEGUARD_FIRST_SCREEN + n_questions))
     safeguard_page_cut (page, 0);
 }
 

@@ -65,9 +65,10 @@ safeguard_cli_place_of (JsonObject *issue)
   return g_string_free (place, FALSE);
 }
 
-/* An indented line is for copying into a file, so it is not wrapped. */
+/* An error about an event indents its list of fields or choices. Any other indented line is for
+ * copying into a file, so it is not wrapped. */
 static void
-print_remedy (const char *remedy, SafeguardPage *page)
+print_remedy (const char *remedy, gboolean is_about_event, SafeguardPage *page)
 {
   g_auto (GStrv) lines = g_strsplit (remedy, "\n", -1);
 
@@ -76,7 +77,10 @@ print_remedy (const char *remedy, SafeguardPage *page)
       {
         g_autofree char *indented = g_strconcat ("  ", *line, NULL);
 
-        safeguard_page_whole_line (page, SAFEGUARD_TONE_PLAIN, indented);
+        if (is_about_event)
+          safeguard_page_line (page, SAFEGUARD_TONE_PLAIN, indented);
+        else
+          safeguard_page_whole_line (page, SAFEGUARD_TONE_PLAIN, indented);
       }
     else
       safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  ", *line);
@@ -106,7 +110,7 @@ safeguard_cli_print_issue (JsonObject *issue, SafeguardPage *page)
   if (elsewhere != NULL)
     safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, "  ", elsewhere);
   if (remedy != NULL)
-    print_remedy (remedy, page);
+    print_remedy (remedy, safeguard_json_text (issue, "brief") != NULL, page);
   if (code != NULL)
     {
       g_autofree char *text = g_strdup_printf ("[%s]", code);

@@ -13,10 +13,13 @@ typedef struct
   gboolean is_terminal; /* and its width is known */
   gboolean alarmed;     /* the warning about danger has been printed */
   gboolean summarised;  /* the summary has been printed */
-  guint32 continued;    /* bit n is set if line n, from 0, continues the question above it */
+  guint32 continued;    /* bit n is set if line n, from 0, continues the text above it */
   guint n_advice_lines; /* the lines at the top that are never cut */
   gboolean shows_all_steps;
   gboolean is_short; /* it follows the summary's `left_out` */
+  guint n_free_rows; /* that the page can fill on a terminal. Otherwise G_MAXUINT */
+  gboolean has_headline;
+  gsize headline_start; /* in @text */
 } SafeguardPage;
 
 typedef enum

@@ -6,6 +6,7 @@
 
 #include "safeguard-cli-progress-private.h"
 #include "safeguard-cli-long-table-private.h"
+#include "safeguard-cli-scroll-private.h"
 #include "safeguard-shown-private.h"
 #include "safeguard-cli-system-private.h"
 
@@ -14,6 +15,8 @@
 #define COLUMN_WIDTH 15
 #define LEAST_WIDTH 40
 #define MOST_WIDTH 1000
+/* A shorter terminal scrolls, because too little of an answer would be left. */
+#define MIN_HEIGHT 24
 #define FIELD_WIDTH 16
 /* An id up to here stays in one line, to be copied. */
 #define LONG_WORD 30
@@ -43,10 +46,15 @@ safeguard_page_open (SafeguardPage *self, FILE *stream)
 {
   const char *no_colour = g_getenv ("NO_COLOR");
   gboolean is_terminal = isatty (fileno (stream));
-  guint terminal_width = is_terminal ? safeguard_cli_measure_terminal (stream) : 0;
+  guint height = 0;
+  guint terminal_width = is_terminal ? safeguard_cli_measure_terminal (stream, &height) : 0;
 
   self->width = page_width (terminal_width);
   self->is_terminal = terminal_width != 0;
+  /* The shell's prompt takes the last row. */
+  self->n_free_rows = height != 0 ? MAX (height, MIN_HEIGHT) - 1 : G_MAXUINT;
+  self->has_headline = FALSE;
+  self->headline_start = 0;
   self->text = g_string_new (NULL);
   self->alarmed = FALSE;
   self->summarised = FALSE;
@@ -61,6 +69,7 @@ gboolean
 safeguard_page_close (SafeguardPage *self, FILE *stream)
 {
   safeguard_cli_pause_progress ();
+  safeguard_page_count_written (self, self->text->len, stream);
 
   gsize written = fwrite (self->text->str, 1, self->text->len, stream);
   gboolean good = written == self->text->len && fflush (stream) == 0 && !ferror (stream);
@@ -76,6 +85,7 @@ safeguard_page_drain (SafeguardPage *self, FILE *stream)
 {
   if (self->text->len < DRAIN_BYTES)
     return;
+  safeguard_page_count_written (self, self->text->len - 1, stream);
   fwrite (self->text->str, 1, self->text->len - 1, stream);
   g_string_erase (self->text, 0, (gssize)self->text->len - 1);
 }
@@ -164,6 +174,7 @@ safeguard_cli_print_line (FILE *stream, const char *format, ...)
   safeguard_page_open (&page, stream);
   safeguard_page_line (&page, SAFEGUARD_TONE_PLAIN, text);
   safeguard_cli_pause_progress ();
+  safeguard_page_count_written (&page, page.text->len, stream);
   fputs (page.text->str, stream);
   g_string_free (page.text, TRUE);
 }

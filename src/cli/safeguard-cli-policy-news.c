@@ -283,7 +283,7 @@ fits_summary (const Layout *self, SafeguardPage *page)
   gboolean fits;
 
   print_layout (self, page);
-  fits = safeguard_page_count_lines (page, 0) <= SAFEGUARD_FIRST_SCREEN;
+  fits = safeguard_page_count_lines (page, 0) <= safeguard_page_get_height (page);
   g_string_truncate (page->text, before);
 
   return fits;

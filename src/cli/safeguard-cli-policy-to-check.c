@@ -121,7 +121,8 @@ safeguard_cli_print_to_check (SafeguardCommand *command, JsonObject *answer, Saf
       print_document (document, shown + 1, page);
       if (command->explain)
         print_rules (document, page);
-      else if (shown > 0 && safeguard_page_count_lines (page, 0) >= SAFEGUARD_FIRST_SCREEN)
+      else if (shown > 0
+               && safeguard_page_count_lines (page, 0) >= safeguard_page_get_height (page))
         {
           g_string_truncate (page->text, before);
           break;

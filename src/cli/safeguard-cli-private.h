@@ -83,7 +83,11 @@ struct _SafeguardCommand
   const char *answered_by;    /* the "packs_version" of what was printed, interned; or NULL */
   gboolean has_told_pin;      /* that older packs are pinned */
   GString *guesses;           /* which days were guessed, or NULL */
+  const char *confirmation;   /* what will be printed below the answer, or NULL */
 };
+
+#define SAFEGUARD_CLI_SHOW_FOLDER                                                                  \
+  "To list what is due in your records, use 'safeguard show FOLDER'."
 
 /* The command of this process. Option entries point into it; other code takes it as an argument. */
 extern SafeguardCommand safeguard_cli_command;

@@ -167,7 +167,7 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 
       print_result (command, safeguard_json_element (answer, "results", shown), shown + 1, page);
       if (!command->explain && shown > 0
-          && safeguard_page_count_lines (page, 0) > SAFEGUARD_FIRST_SCREEN - FOOTER_LINES)
+          && safeguard_page_count_lines (page, 0) > safeguard_page_get_height (page) - FOOTER_LINES)
         {
           g_string_truncate (page->text, length);
           break;

@@ -199,7 +199,7 @@ print_list (SafeguardCommand *command, JsonObject *answer, Detail detail, Safegu
 static gboolean
 fits (const SafeguardPage *page)
 {
-  return safeguard_page_count_lines (page, 0) <= SAFEGUARD_FIRST_SCREEN;
+  return safeguard_page_count_lines (page, 0) <= safeguard_page_get_height (page);
 }
 
 void
@@ -230,6 +230,12 @@ safeguard_cli_print_suggestions (SafeguardCommand *command,
     {
       g_string_truncate (page->text, advice);
       print_list (command, answer, DETAIL_LINE, page);
+    }
+  if (safeguard_page_is_on_short_terminal (page))
+    {
+      print_rest (command, answer, page);
+      safeguard_page_cut (page, 0);
+      return;
     }
   if (safeguard_page_count_lines (page, 0) >= SAFEGUARD_FIRST_SCREEN)
     return;

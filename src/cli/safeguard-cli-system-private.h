@@ -16,5 +16,8 @@ char **safeguard_cli_begin (int *argc, char **argv);
 GInputStream *safeguard_cli_standard_input (void);
 /* Whether standard output is redirected to @path, and that file is still empty. */
 gboolean safeguard_cli_is_output (const char *path);
-/* The number of columns in the terminal that @stream goes to, or 0 if that is not known. */
-guint safeguard_cli_measure_terminal (FILE *stream);
+/* Whether a write failed because the program that read it has ended, as 'head' does. */
+gboolean safeguard_cli_is_reader_gone (void);
+/* The number of columns in the terminal that @stream goes to, or 0 if that is not known. Its
+ * height is given in the same way in @n_rows, which may be NULL. */
+guint safeguard_cli_measure_terminal (FILE *stream, guint *n_rows);

@@ -17,13 +17,27 @@
 #include <malloc.h>
 #endif
 
-/* A closed pipe must give a write error, not a silent exit. If the shell closed an output, the next
- * file that we open would get its descriptor and our output. So fill it with one that rejects
- * writes. */
+static volatile sig_atomic_t is_reader_gone;
+
+static void
+note_closed_pipe (int number)
+{
+  is_reader_gone = TRUE;
+}
+
+gboolean
+safeguard_cli_is_reader_gone (void)
+{
+  return is_reader_gone;
+}
+
+/* A closed pipe must not end the command, which may still have files to save. If the shell closed
+ * an output, the next file that we open would get its descriptor and our output. So fill it with
+ * one that rejects writes. */
 static void
 set_up_output (void)
 {
-  signal (SIGPIPE, SIG_IGN);
+  signal (SIGPIPE, note_closed_pipe);
   for (int i = STDIN_FILENO; i <= STDERR_FILENO; i++)
     if (fcntl (i, F_GETFD) < 0)
       open ("/dev/null", i == STDIN_FILENO ? O_WRONLY : O_RDONLY);
@@ -85,9 +99,14 @@ safeguard_cli_is_output (const char *path)
 }
 
 guint
-safeguard_cli_measure_terminal (FILE *stream)
+safeguard_cli_measure_terminal (FILE *stream, guint *n_rows)
 {
   struct winsize size;
 
-  return ioctl (fileno (stream), TIOCGWINSZ, &size) == 0 ? size.ws_col : 0;
+  if (ioctl (fileno (stream), TIOCGWINSZ, &size) != 0)
+    size = (struct winsize){0};
+  if (n_rows != NULL)
+    *n_rows = size.ws_row;
+
+  return size.ws_col;
 }

@@ -126,13 +126,21 @@ safeguard_cli_is_output (const char *path)
          && file.nFileSizeLow == 0;
 }
 
+/* Writing to a pipe waits for room, so it fails only if the pipe is closed. */
+gboolean
+safeguard_cli_is_reader_gone (void)
+{
+  return GetFileType (GetStdHandle (STD_OUTPUT_HANDLE)) == FILE_TYPE_PIPE;
+}
+
 guint
-safeguard_cli_measure_terminal (FILE *stream)
+safeguard_cli_measure_terminal (FILE *stream, guint *n_rows)
 {
   CONSOLE_SCREEN_BUFFER_INFO screen;
+  gboolean known = GetConsoleScreenBufferInfo ((HANDLE)_get_osfhandle (_fileno (stream)), &screen);
 
-  if (!GetConsoleScreenBufferInfo ((HANDLE)_get_osfhandle (_fileno (stream)), &screen))
-    return 0;
+  if (n_rows != NULL)
+    *n_rows = known ? (guint)(screen.srWindow.Bottom - screen.srWindow.Top + 1) : 0;
 
-  return (guint)(screen.srWindow.Right - screen.srWindow.Left + 1);
+  return known ? (guint)(screen.srWindow.Right - screen.srWindow.Left + 1) : 0;
 }

@@ -135,7 +135,7 @@ safeguard_cli_number_tasks (JsonObject *answer)
       g_autofree char *text = g_strdup_printf ("[%u] %s", n, safeguard_json_text (step, "do"));
 
       json_object_set_string_member (step, "do", text);
-      json_object_set_boolean_member (step, "is_numbered", TRUE);
+      json_object_set_int_member (step, "number", n);
     }
 
   return g_hash_table_size (numbers);

@@ -302,7 +302,7 @@ print_who (SafeguardCommand *command, JsonObject *who, SafeguardPage *page)
 
   print_whole (command, who, most, page);
   while (!command->explain && most > 0
-         && safeguard_page_count_lines (page, 0) + EDITION_LINES > SAFEGUARD_FIRST_SCREEN)
+         && safeguard_page_count_lines (page, 0) + EDITION_LINES > safeguard_page_get_height (page))
     {
       g_string_truncate (page->text, before);
       print_whole (command, who, --most, page);

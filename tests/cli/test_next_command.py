@@ -39,6 +39,22 @@ class NextCommand(CommandTest):
         self.assertEqual(self.text('help', 'rapid', 'reviews'), self.text('help', 'reviews'))
         self.assertIn('there is no command', self.error('help', 'weather'))
 
+    def test_a_new_record_says_how_to_record_its_first_task(self):
+        shown = self.text('new', 'incident', 'r.json', '--area', 'leeds')
+        number = re.search(r'^  do +\[(\d+)\]', shown, re.M)[1]
+        self.assertIn(f"[{number}], use 'safeguard add FILE {number}'", shown.splitlines()[-1])
+        self.text('add', 'r.json', number)
+        self.assertEqual([event['type'] for event in self.events()], ['authority-aware'])
+
+    def test_a_guess_at_how_to_list_a_folder_points_to_show(self):
+        (self.folder / 'icpc').mkdir()
+        self.start('concern', name='icpc/r.json')
+        for words in ('due icpc', 'due --area leeds icpc/', 'due icpc/r.json icpc/r.json', 'list icpc', 'list',
+                      'overdue icpc'):
+            self.assertIn("'safeguard show FOLDER'", self.error(*words.split()), words)
+        self.assertIn("Did you mean 'show'?", self.error('shwo', 'icpc'))
+        self.assertIn('conference', self.text('due', 'icpc', 'today'))
+
     def test_a_question_shows_a_field_that_answers_it(self):
         shown, = self.start('incident', f'facts child-died=yes {ABUSE}')
         self.assertIn('[in-area]', shown)

@@ -10,6 +10,7 @@ import unittest
 
 from command import PROGRAM, CommandTest
 
+SCROLL_UP = 'Scroll up to read the whole answer.'
 SHOW = ('show', 'c1.json', '--at', '2026-12-01T11:00')
 
 
@@ -19,10 +20,10 @@ class Terminal(CommandTest):
         self.text('new', 'concern', 'c1.json', '--area', 'leeds')
         self.text('add', 'c1.json', 'facts', 'at=2026-12-01', 'record-keeper=teacher', 'abuse=yes')
 
-    def at_terminal(self, width, arguments=SHOW, is_piped=False, **variables):
+    def at_terminal(self, width, arguments=SHOW, is_piped=False, height=50, **variables):
         reader, terminal = os.openpty()
         self.addCleanup(os.close, reader)
-        fcntl.ioctl(terminal, termios.TIOCSWINSZ, struct.pack('HHHH', 24, width, 0, 0))
+        fcntl.ioctl(terminal, termios.TIOCSWINSZ, struct.pack('HHHH', height, width, 0, 0))
         environment = {name: value for name, value in os.environ.items() if name != 'COLUMNS'}
         shown = b''
         with subprocess.Popen([PROGRAM, *arguments], cwd=self.folder, stdin=terminal, stderr=terminal,
@@ -47,6 +48,53 @@ class Terminal(CommandTest):
 
     def test_a_pipe_has_100_columns(self):
         self.assertEqual(self.at_terminal(60, is_piped=True), self.text(*SHOW, columns=100))
+
+    def lines_on_small_terminal(self, *arguments):
+        return self.at_terminal(80, arguments, height=24).splitlines()
+
+    def test_an_answer_leaves_a_row_for_the_prompt(self):
+        area = ('--area', 'bath-and-north-east-somerset')
+        for arguments in (('new', 'incident', 'r1.json', *area),
+                          ('add', 'r1.json', 'facts', 'child-died=yes', 'abuse-or-neglect-known-or-suspected=yes'),
+                          ('add', 'r1.json', 'authority-aware', 'at=Monday'), ('show', 'r1.json'),
+                          ('assess', *area, 'neglect'), ('assess', *area, 'he is hungry and dirty'),
+                          ('incident', *area, 'baby died, father arrested'), ('search', 'review', '--area', 'leeds')):
+            lines = self.lines_on_small_terminal(*arguments)
+            self.assertIn(len(lines), range(15, 24), arguments)
+            self.assertNotIn(SCROLL_UP, lines)
+
+    def test_only_what_follows_the_advice_is_cut_and_it_is_counted(self):
+        arguments = ('assess', '--area', 'bath-and-north-east-somerset',
+                     'baby died, father arrested, sibling at home in danger')
+        *kept, last = self.lines_on_small_terminal(*arguments)
+        whole = self.text(*arguments, columns=80).splitlines()
+        self.assertEqual(kept[0], '!!! IMMEDIATE DANGER')
+        self.assertEqual(kept, whole[:len(kept)])
+        self.assertRegex(whole[len(kept)], '^  (rule|sources) ')
+        self.assertRegex(last, r'^  and \d+ more lines \(see --explain\)$')
+        self.assertEqual(self.at_terminal(80, arguments, is_piped=True, height=24), self.text(*arguments))
+
+    def test_danger_that_scrolls_away_is_repeated(self):
+        self.text('add', 'c1.json', 'facts', 'immediate-danger=yes')
+        self.file('cases.jsonl', '{"present": ["neglect"]}\n' * 30 + '{"present": ["immediate-danger"]}\n')
+        for arguments in (('show', 'c1.json'), ('show', 'c1.json', '--explain'), ('show', '.', '--explain'),
+                          ('add', 'c1.json', 'child-seen', 'colour=red'), ('assess', '--area', 'leeds', 'cases.jsonl')):
+            with self.subTest(arguments):
+                tall = self.at_terminal(80, arguments, height=1000).splitlines()
+                self.assertNotIn(SCROLL_UP, tall)
+                if arguments != ('show', 'c1.json'):
+                    self.assertNotIn(SCROLL_UP, self.at_terminal(80, arguments, height=len(tall) + 1))
+                *_, danger, last = self.at_terminal(80, arguments, height=8).splitlines()
+                self.assertIn('999', danger)
+                self.assertEqual(last, SCROLL_UP)
+
+    def test_an_errors_list_wraps_between_words(self):
+        self.text('new', 'incident', 'r1.json', '--area', 'leeds')
+        arguments = ('add', 'r1.json', 'immediate-action-done')
+        wide, narrow = self.at_terminal(80, arguments, COLUMNS='1000'), self.at_terminal(80, arguments)
+        self.assertGreater(max(len(line) for line in wide.splitlines() if line.startswith('    ')), 80)
+        self.assertLessEqual(max(map(len, narrow.splitlines())), 80)
+        self.assertEqual(narrow.split(), wide.split())
 
     def test_errors_and_confirmations_fit_too(self):
         for arguments in (('new',), ('add', 'c1.json', 'judgement'), ('show', '.'),

@@ -161,8 +161,10 @@ class UsageTest(CommandTest):
                 with self.subTest(arguments=arguments, end=end):
                     done = subprocess.run(['bash', '-c', f'"$@" {end}', 'sh', PROGRAM, *arguments], pass_fds=[closed_pipe],
                                           cwd=self.folder, stderr=subprocess.PIPE, timeout=60, check=False)
-                    self.assertEqual((done.returncode, b'could not be written' in done.stderr), (1, True), done.stderr)
-                    self.assertEqual(done.stderr.count(b'\n'), 1)
+                    # A reader such as `head` closes the pipe on purpose.
+                    is_reported = end != f'>&{closed_pipe}'
+                    self.assertEqual((done.returncode, b'could not be written' in done.stderr), (1, is_reported))
+                    self.assertEqual(done.stderr.count(b'\n'), int(is_reported), done.stderr)
 
     def test_what_is_printed_goes_into_no_file_of_the_user(self):
         """Where an output is closed, the next file that is opened has its number."""
