@@ -23,67 +23,67 @@ typedef struct
 
 /* clang-format off */
 static const Entry concern[] = {
-    {85, "A teacher reports neglect", SAFEGUARD_CONCERN_EVENT_FACTS,
+    {85, "Neglect is reported", SAFEGUARD_CONCERN_EVENT_FACTS,
      {{"record-keeper", "social-worker"}, {"reporter", "teacher"}, {"age", "7"},
       {"neglect", "yes"}, {"significant-welfare-concern", "yes"}}},
-    {85, "The referral is logged", SAFEGUARD_CONCERN_EVENT_REFERRAL_RECEIVED, {{NULL}}},
-    {85, "The referral is accepted", SAFEGUARD_CONCERN_EVENT_REFERRAL_DECIDED, {{NULL}}},
-    {82, "The child is seen", SAFEGUARD_CONCERN_EVENT_CHILD_SEEN, {{"alone", "yes"}}},
-    {64, "The assessment is completed", SAFEGUARD_CONCERN_EVENT_ASSESSMENT_COMPLETED, {{NULL}}},
-    {64, "A child in need plan begins", SAFEGUARD_CONCERN_EVENT_CHILD_IN_NEED_PLAN_BEGAN, {{NULL}}},
-    {50, "Neglect is reported again", SAFEGUARD_CONCERN_EVENT_FACTS,
+    {85, "Referral logged", SAFEGUARD_CONCERN_EVENT_REFERRAL_RECEIVED, {{NULL}}},
+    {85, "Referral accepted", SAFEGUARD_CONCERN_EVENT_REFERRAL_DECIDED, {{NULL}}},
+    {82, "Child seen", SAFEGUARD_CONCERN_EVENT_CHILD_SEEN, {{"alone", "yes"}}},
+    {64, "Assessment completed", SAFEGUARD_CONCERN_EVENT_ASSESSMENT_COMPLETED, {{NULL}}},
+    {64, "Child in need plan", SAFEGUARD_CONCERN_EVENT_CHILD_IN_NEED_PLAN_BEGAN, {{NULL}}},
+    {50, "New report of neglect", SAFEGUARD_CONCERN_EVENT_FACTS,
      {{"id", "repeat"}, {"neglect", "yes"}}},
     {50, "The plan covers it", SAFEGUARD_CONCERN_EVENT_REPORT_DECIDED,
      {{"covers", "repeat"}, {"outcome", "within-plan"}, {"reason", "Known"}}},
-    {5, "The work is finished", SAFEGUARD_CONCERN_EVENT_CASE_CLOSED, {{NULL}}},
+    {5, "Work finished", SAFEGUARD_CONCERN_EVENT_CASE_CLOSED, {{NULL}}},
     {0},
 };
 
 static const Entry meeting[] = {
-    {1, "The meeting opens", SAFEGUARD_MEETING_EVENT_OPENED, {{"body", "executive"}}},
-    {1, "The council attends", SAFEGUARD_MEETING_EVENT_ATTENDED,
+    {1, "Meeting opens", SAFEGUARD_MEETING_EVENT_OPENED, {{"body", "executive"}}},
+    {1, "Council attends", SAFEGUARD_MEETING_EVENT_ATTENDED,
      {{"person", "p1"}, {"agency", "local-authority"}}},
     {1, "Health attends", SAFEGUARD_MEETING_EVENT_ATTENDED,
      {{"person", "p2"}, {"agency", "health"}}},
-    {1, "The police attend", SAFEGUARD_MEETING_EVENT_ATTENDED,
+    {1, "Police attend", SAFEGUARD_MEETING_EVENT_ATTENDED,
      {{"person", "p3"}, {"agency", "police"}}},
-    {1, "The police vote against it", SAFEGUARD_MEETING_EVENT_VOTE,
+    {1, "Police vote against", SAFEGUARD_MEETING_EVENT_VOTE,
      {{"decision", "budget"}, {"local-authority", "yes"}, {"health", "yes"}, {"police", "no"}}},
     {0},
 };
 
 static const Entry incident[] = {
-    {14, "The harm is reported", SAFEGUARD_INCIDENT_EVENT_FACTS,
+    {14, "Harm is reported", SAFEGUARD_INCIDENT_EVENT_FACTS,
      {{"child-seriously-harmed", "yes"}, {"abuse-or-neglect-known-or-suspected", "yes"},
       {"in-area", "yes"}}},
-    {14, "The council is informed", SAFEGUARD_INCIDENT_EVENT_AUTHORITY_AWARE, {{NULL}}},
-    {14, "Other children are made safe", SAFEGUARD_INCIDENT_EVENT_IMMEDIATE_ACTION_DONE,
+    {14, "Council informed", SAFEGUARD_INCIDENT_EVENT_AUTHORITY_AWARE, {{NULL}}},
+    {14, "Other children safe", SAFEGUARD_INCIDENT_EVENT_IMMEDIATE_ACTION_DONE,
      {{"action", "other-children"}}},
-    {14, "A strategy discussion is held", SAFEGUARD_INCIDENT_EVENT_IMMEDIATE_ACTION_DONE,
+    {14, "Strategy discussion", SAFEGUARD_INCIDENT_EVENT_IMMEDIATE_ACTION_DONE,
      {{"action", "strategy-discussion"}}},
-    {12, "The national panel is notified", SAFEGUARD_INCIDENT_EVENT_NOTIFICATION_SENT, {{NULL}}},
-    {1, "No further review is needed", SAFEGUARD_INCIDENT_EVENT_NO_REVIEW_DECIDED, {{NULL}}},
-    {1, "The rapid review is sent", SAFEGUARD_INCIDENT_EVENT_RAPID_REVIEW_SENT, {{NULL}}},
+    {12, "Panel notified", SAFEGUARD_INCIDENT_EVENT_NOTIFICATION_SENT, {{NULL}}},
+    {1, "No further review", SAFEGUARD_INCIDENT_EVENT_NO_REVIEW_DECIDED, {{NULL}}},
+    {1, "Rapid review sent", SAFEGUARD_INCIDENT_EVENT_RAPID_REVIEW_SENT, {{NULL}}},
     {0},
 };
 
 static const Entry dispute[] = {
-    {6, "The school challenges a decision", SAFEGUARD_DISPUTE_EVENT_RAISED,
+    {6, "School challenges", SAFEGUARD_DISPUTE_EVENT_RAISED,
      {{"by", "school"}, {"parties", "school,local-authority"}}},
     {5, "Social care responds", SAFEGUARD_DISPUTE_EVENT_RESPONDED, {{"by", "local-authority"}}},
-    {4, "The school escalates", SAFEGUARD_DISPUTE_EVENT_ESCALATED, {{"by", "school"}}},
-    {3, "The child is in danger", SAFEGUARD_DISPUTE_EVENT_IMMEDIATE_RISK, {{NULL}}},
-    {3, "The child is made safe", SAFEGUARD_DISPUTE_EVENT_IMMEDIATE_RISK_ENDED, {{NULL}}},
-    {2, "The managers agree", SAFEGUARD_DISPUTE_EVENT_RESOLVED, {{NULL}}},
+    {4, "School escalates", SAFEGUARD_DISPUTE_EVENT_ESCALATED, {{"by", "school"}}},
+    {3, "Child is in danger", SAFEGUARD_DISPUTE_EVENT_IMMEDIATE_RISK, {{NULL}}},
+    {3, "Child is made safe", SAFEGUARD_DISPUTE_EVENT_IMMEDIATE_RISK_ENDED, {{NULL}}},
+    {2, "Managers agree", SAFEGUARD_DISPUTE_EVENT_RESOLVED, {{NULL}}},
     {0},
 };
 
 static const Entry fund[] = {
-    {1, "The council pays its share", SAFEGUARD_FUND_EVENT_RECEIVED,
+    {1, "Council pays in", SAFEGUARD_FUND_EVENT_RECEIVED,
      {{"from", "local-authority"}, {"pounds", "120000"}}},
-    {1, "Health pays its share", SAFEGUARD_FUND_EVENT_RECEIVED,
+    {1, "Health pays in", SAFEGUARD_FUND_EVENT_RECEIVED,
      {{"from", "health"}, {"pounds", "60000"}}},
-    {1, "The police pay their share", SAFEGUARD_FUND_EVENT_RECEIVED,
+    {1, "Police pay in", SAFEGUARD_FUND_EVENT_RECEIVED,
      {{"from", "police"}, {"pounds", "20000"}}},
     {1, "Training is paid for", SAFEGUARD_FUND_EVENT_SPENT,
      {{"heading", "training"}, {"pounds", "45000"}}},
@@ -132,7 +132,7 @@ show_level (SafeguardLevelRuling *details)
   SafeguardLevel *shown
       = level != NULL ? level : safeguard_level_ruling_get_suggested_level (details);
 
-  g_print ("%48sLevel of need: %s%s\n", "",
+  g_print ("%32sLevel of need: %s%s\n", "",
            shown != NULL ? safeguard_level_get_name (shown) : "not decided yet",
            shown != level ? " (suggested)" : "");
 }
@@ -170,7 +170,8 @@ enter (SafeguardAreaRecord *record,
             : g_object_ref (SAFEGUARD_RULING (result));
   g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (answer);
 
-  g_print ("  %s  %-34s%s\n", date, entry->label, safeguard_summary_get_short (summary));
+  g_print ("  %02d/%02d  %-23s%s\n", g_date_get_day (then), g_date_get_month (then), entry->label,
+           safeguard_summary_get_short (summary));
   if (entry == &concern[0])
     show_level (safeguard_result_get_concern (result));
 

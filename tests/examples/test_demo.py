@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""The demo answers from the documents, keeps five records, and prints the same tables in each language.
+"""The demo shows a whole answer, keeps five records, answers from the documents, and prints the same tables in each language.
 
 Usage: test_demo.py C-PROGRAM [GJS]
 """
@@ -38,20 +38,25 @@ class DemoTest(unittest.TestCase):
             cls.shown = run([ROOT / 'examples' / 'run-demo'], DEMO_OUTPUT=cls.folder)
             cls.printed = {name: run(command, LC_ALL='C.UTF-8') for name, command in PROGRAMS.items()}
         blocks = cls.shown.split('\n\n')
-        cls.answers, cls.tables, cls.ending = blocks[1:6], blocks[7:-1], blocks[-1]
+        cls.whole, cls.tables, cls.ending = blocks[2], blocks[4:-3], blocks[-1]
+        cls.answers = re.split(r'\n(?=\S)', blocks[-2])
 
     def result(self, kind):
         return json.loads(run([COMMAND, 'show', f'{self.folder}/{kind}.json', '--json']))['result']
 
-    def test_each_half_fits_on_a_screen(self):
+    def test_it_has_at_most_90_lines_of_80_columns(self):
         self.assertEqual(len(self.tables), 5)
-        for half in self.shown.split('Five invented cases'):
-            self.assertLessEqual(len(half.splitlines()), 50)
-        self.assertLessEqual(max(len(line) for table in self.answers + self.tables for line in table.splitlines()), 100)
+        # This is the folder that ./run demo gives.
+        lines = self.shown.replace(self.folder.replace(' ', r'\ '), 'build/demo').splitlines()
+        self.assertLessEqual(len(lines), 90)
+        self.assertLessEqual(max(map(len, lines)), 80)
 
-    def test_it_opens_with_an_answer_and_its_source_for_each_subject(self):
+    def test_it_opens_with_a_whole_answer(self):
+        self.assertRegex(self.whole, r'(?s)^  Notify the national panel.*\n +who .*\n +when +by .*\n +why .*16C')
+
+    def test_it_ends_with_an_answer_and_its_source_for_each_subject(self):
         expected = ('Level 4.*Source: Safeguarding Children in Stockport, How to report a concern',
-                    'may approve.*Source: The Stockport LSCB Statement of Commitment, section 11',
+                    'The chair of the Board Source: The Stockport LSCB Statement of Commitment, section 11',
                     '30 Oct 2019.*Source: Safeguarding Children in Stockport, Reporting Serious Incidents',
                     'Executive Group.*Source: Cheshire West .* section 10',
                     '£166,789.*Source: Stockport .* 2017/18, Finance')
@@ -63,7 +68,8 @@ class DemoTest(unittest.TestCase):
 
     def test_every_date_is_a_working_day(self):
         holidays = (ROOT / 'tests/calendar/bank-holidays-england-and-wales.csv').read_text(encoding='utf-8')
-        dates = re.findall(r'^  (\d{4}-\d\d-\d\d)', self.shown, re.M)
+        past = {f'{date:%d/%m}': f'{date}' for date in (today() - datetime.timedelta(days=n) for n in range(200))}
+        dates = [past[date] for date in re.findall(r'^  (\d\d/\d\d)', self.shown, re.M)]
         self.assertEqual(len(dates), 31)
         self.assertEqual([date for date in dates
                           if datetime.date.fromisoformat(date).weekday() > 4 or f'\n{date}' in holidays], [])
