@@ -8,8 +8,7 @@
  *
  * What happened to the money of one partnership, as events: pledged, received, decided, committed,
  * paid, carried forward. Each may hold, as its payload, "pence" (a whole number) or "pounds",
- * "from" (a
- * contributor), "heading", "year" and what else its kind needs; the manual lists them.
+ * "from" (a contributor), "heading", "year" and what else its kind needs; the manual lists them.
  *
  * Behind it is a ledger with double entry. An event that is malformed (a fraction of a penny,
  * another currency, an unbalanced entry, a locked period, a second posting of one reservation) is
