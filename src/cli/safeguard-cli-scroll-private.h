@@ -8,5 +8,5 @@
 void safeguard_page_mark_headline (SafeguardPage *self, SafeguardTone tone, const char *text);
 /* Counts the rows that the first @length bytes of the page take, when they are written. */
 void safeguard_page_count_written (SafeguardPage *self, gsize length, FILE *stream);
-/* Prints the last headline again, if it is no longer on the screen. */
+/* Prints the last headline again, if it is no longer on the screen. Call it before any prompt. */
 void safeguard_cli_repeat_headline (void);

@@ -57,7 +57,7 @@ safeguard_cli_repeat_headline (void)
   SafeguardPage page;
   guint height;
 
-  /* The shell's prompt takes the last row. */
+  /* A prompt takes the last row. */
   if (headline.stream == NULL || safeguard_cli_measure_terminal (headline.stream, &height) == 0
       || height == 0 || headline.n_rows < height)
     return;

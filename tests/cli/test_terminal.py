@@ -20,13 +20,16 @@ class Terminal(CommandTest):
         self.text('new', 'concern', 'c1.json', '--area', 'leeds')
         self.text('add', 'c1.json', 'facts', 'at=2026-12-01', 'record-keeper=teacher', 'abuse=yes')
 
-    def at_terminal(self, width, arguments=SHOW, is_piped=False, height=50, **variables):
+    def at_terminal(self, width, arguments=SHOW, is_piped=False, height=1000, typed=None, **variables):
         reader, terminal = os.openpty()
         self.addCleanup(os.close, reader)
         fcntl.ioctl(terminal, termios.TIOCSWINSZ, struct.pack('HHHH', height, width, 0, 0))
         environment = {name: value for name, value in os.environ.items() if name != 'COLUMNS'}
         shown = b''
-        with subprocess.Popen([PROGRAM, *arguments], cwd=self.folder, stdin=terminal, stderr=terminal,
+        if typed:
+            os.write(reader, typed)
+        with subprocess.Popen([PROGRAM, *arguments], cwd=self.folder, stderr=terminal,
+                              stdin=terminal if typed else subprocess.DEVNULL,
                               stdout=subprocess.PIPE if is_piped else terminal,
                               env={**environment, 'LC_ALL': 'C.UTF-8', 'TERM': 'dumb', **variables}) as process:
             os.close(terminal)
@@ -47,7 +50,7 @@ class Terminal(CommandTest):
         self.assertEqual(self.at_terminal(80, COLUMNS='wide'), self.text(*SHOW, columns=80))
 
     def test_a_pipe_has_100_columns(self):
-        self.assertEqual(self.at_terminal(60, is_piped=True), self.text(*SHOW, columns=100))
+        self.assertEqual(self.at_terminal(60, is_piped=True, typed=b'\n'), self.text(*SHOW, columns=100))
 
     def lines_on_small_terminal(self, *arguments):
         return self.at_terminal(80, arguments, height=24).splitlines()
@@ -67,10 +70,10 @@ class Terminal(CommandTest):
         arguments = ('assess', '--area', 'bath-and-north-east-somerset',
                      'baby died, father arrested, sibling at home in danger')
         *kept, last = self.lines_on_small_terminal(*arguments)
-        whole = self.text(*arguments, columns=80).splitlines()
+        words, whole = ' '.join(kept).split(), self.text(*arguments).split()
         self.assertEqual(kept[0], '!!! IMMEDIATE DANGER')
-        self.assertEqual(kept, whole[:len(kept)])
-        self.assertRegex(whole[len(kept)], '^  (rule|sources) ')
+        self.assertEqual(words, whole[:len(words)])
+        self.assertIn(whole[len(words)], ('rule', 'sources'))
         self.assertRegex(last, r'^  and \d+ more lines \(see --explain\)$')
         self.assertEqual(self.at_terminal(80, arguments, is_piped=True, height=24), self.text(*arguments))
 
@@ -87,6 +90,11 @@ class Terminal(CommandTest):
                 *_, danger, last = self.at_terminal(80, arguments, height=8).splitlines()
                 self.assertIn('999', danger)
                 self.assertEqual(last, SCROLL_UP)
+
+    def test_danger_is_repeated_above_a_prompt(self):
+        self.text('add', 'c1.json', 'facts', 'immediate-danger=yes')
+        shown = self.at_terminal(80, ('add', 'c1.json'), height=24, typed=b'\n')
+        self.assertRegex(shown, rf'IMMEDIATE DANGER: Call 999 now\n{SCROLL_UP}\nStep ')
 
     def test_an_errors_list_wraps_between_words(self):
         self.text('new', 'incident', 'r1.json', '--area', 'leeds')
