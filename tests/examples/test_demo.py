@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""The demo shows a whole answer, keeps five records, answers from the documents, and prints the same tables in each language.
+"""The demo shows a whole answer, five cases and the documents' answers. Each language prints the same cases.
 
 Usage: test_demo.py C-PROGRAM [GJS]
 """

@@ -167,10 +167,10 @@ class PostgresqlTest(unittest.TestCase):
                 backup = subprocess.run([cluster.BIN / 'pg_dump', live], env={**os.environ, **self.server},
                                         capture_output=True, encoding='utf-8', timeout=120, check=True).stdout
                 self.assertEqual(self.psql(restored, script=backup)[1], '')
-                self.assertEqual(self.psql(restored, script=f"""
+                found = self.psql(restored, script=f"""
                     SELECT due, notice IS NULL, left(error, 12) FROM {schema}.incidents ORDER BY notified;
-                    SELECT indexname FROM pg_indexes WHERE tablename = 'incidents';"""),
-                    (['2026-11-25|t|unknown-fact', '2027-01-15|t|null', 'fifth_day'], ''))
+                    SELECT indexname FROM pg_indexes WHERE tablename = 'incidents';""")
+                self.assertEqual(found, (['2026-11-25|t|unknown-fact', '2027-01-15|t|null', 'fifth_day'], ''))
 
     def test_the_page(self):
         os.environ.update(self.server)
