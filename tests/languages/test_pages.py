@@ -82,7 +82,7 @@ def output_pattern(text):
 def python_tutorial():
     """The numbered steps of python.md as one program, and the pattern of its output."""
     page = (ROOT / 'doc' / 'python.md').read_text(encoding='utf-8')
-    blocks = BLOCK.findall(page[:page.index('\n## Reference\n')])
+    blocks = BLOCK.findall(page[:page.index('\n## Notebooks and pandas\n')])
     program, output = (''.join(text for language, text in blocks if language == wanted)
                        for wanted in ('python', 'text'))
     return program, output_pattern(output)
