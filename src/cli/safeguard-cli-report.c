@@ -227,6 +227,7 @@ print_text (SafeguardResponse *response)
     {
       print_missing (&page, response);
       print_questions (&page, response);
+      safeguard_cli_report_print_totals (&page, response);
       print_approvals (&page, response);
     }
   else if (options.output == NULL)
@@ -347,6 +348,22 @@ ask (SafeguardCommand *command, SafeguardDayNumber on, GError **error)
   return safeguard_command_ask_about (command, request, (char **)paths->pdata, error);
 }
 
+/* A total may disagree with the sheets, so the files are read again after each round of answers.
+ * (transfer full) */
+static SafeguardResponse *
+ask_with_totals (SafeguardCommand *command, SafeguardDayNumber on, GError **error)
+{
+  g_autoptr (GHashTable) asked = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+
+  while (TRUE)
+    {
+      g_autoptr (SafeguardResponse) response = ask (command, on, error);
+
+      if (response == NULL || !safeguard_cli_report_ask_totals (response, asked))
+        return g_steal_pointer (&response);
+    }
+}
+
 static gboolean
 is_word (const char *path)
 {
@@ -411,7 +428,10 @@ run_report (SafeguardCommand *command)
     return status;
 
   g_autoptr (GError) error = NULL;
-  g_autoptr (SafeguardResponse) response = ask (command, on, &error);
+  g_autoptr (SafeguardResponse) response
+      = options.missing && !command->json && safeguard_cli_can_interview ()
+            ? ask_with_totals (command, on, &error)
+            : ask (command, on, &error);
 
   if (response == NULL)
     return safeguard_command_refuse (command, error);
@@ -438,7 +458,7 @@ const SafeguardCliVerb safeguard_cli_report = {
                "the web page and the CSV files are for publication. The --json output,\n"
                "report.json and the workbook are for the business unit only. A label that\n"
                "libsafeguard does not recognise is published only if you approve it. --missing\n"
-               "shows you how.\n\n"
+               "shows you how. It also asks for finance's totals, to check the money.\n\n"
                "Examples:\n"
                "  safeguard report office --year 2025-26\n"
                "  safeguard report office --year 2025-26 --missing\n"

@@ -17,6 +17,20 @@ void safeguard_cli_print_table_rows (const SafeguardCommand *command,
                                      SafeguardTable *table,
                                      SafeguardPage *page);
 
+/* The path that safeguard-year.txt has, or would have. (transfer full) */
+char *safeguard_cli_year_find_mapping (SafeguardResponse *response);
+/* Adds @line to the mapping at @path, and removes any line whose subject is @replaced. That may be
+ * NULL. */
+gboolean safeguard_cli_year_save_answer (const char *path,
+                                         const char *line,
+                                         const char *replaced,
+                                         GError **error);
+/* Asks at the terminal for finance's totals, and adds them to the mapping. Returns whether any was
+ * saved. @asked remembers the questions between calls. */
+gboolean safeguard_cli_report_ask_totals (SafeguardResponse *response, GHashTable *asked);
+/* Prints the totals that the report needs, and the lines of the mapping that it ignored. */
+void safeguard_cli_report_print_totals (SafeguardPage *page, SafeguardResponse *response);
+
 /* Asks up to five questions at the terminal, and adds the answers to the mapping. Returns whether
  * any was saved. @asked remembers the questions between calls. @is_stopped is set if no further
  * round should follow. */

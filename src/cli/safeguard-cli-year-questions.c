@@ -33,17 +33,35 @@ say_question (SafeguardTable *questions, guint row)
   return place != NULL ? g_strconcat (place, ": ", asks, NULL) : g_strdup (asks);
 }
 
-/* (transfer full) */
-static char *
-find_mapping (SafeguardResponse *response)
+char *
+safeguard_cli_year_find_mapping (SafeguardResponse *response)
 {
   g_autoptr (SafeguardTable) about = safeguard_response_make_table (response, "about", NULL);
 
   return g_strdup (safeguard_cli_get_cell (about, 0, "mapping"));
 }
 
-static gboolean
-append_line (const char *path, const char *line, GError **error)
+/* Removes each line of @text that gives a value to @subject. */
+static void
+remove_answers (GString *text, const char *subject)
+{
+  g_auto (GStrv) lines = g_strsplit (text->str, "\n", -1);
+
+  g_string_truncate (text, 0);
+  for (char **line = lines; *line != NULL; line++)
+    {
+      g_autofree char *own = g_strstrip (g_strndup (*line, strcspn (*line, "=")));
+
+      if (g_ascii_strcasecmp (own, subject) != 0)
+        g_string_append_printf (text, "%s%s", *line, line[1] != NULL ? "\n" : "");
+    }
+}
+
+gboolean
+safeguard_cli_year_save_answer (const char *path,
+                                const char *line,
+                                const char *replaced,
+                                GError **error)
 {
   g_autoptr (SafeguardHeldFile) file = safeguard_held_file_new (path, FALSE, error);
   g_autoptr (GBytes) before
@@ -62,7 +80,10 @@ append_line (const char *path, const char *line, GError **error)
 
   GString *text = g_string_new_len (data, (gssize)length);
 
-  g_string_append_printf (text, "%s%s\n", length > 0 && data[length - 1] != '\n' ? "\n" : "", line);
+  if (replaced != NULL)
+    remove_answers (text, replaced);
+  g_string_append_printf (text, "%s%s\n",
+                          text->len > 0 && text->str[text->len - 1] != '\n' ? "\n" : "", line);
 
   g_autoptr (GBytes) after = g_string_free_to_bytes (text);
 
@@ -173,7 +194,7 @@ safeguard_cli_year_ask_round (SafeguardResponse *response, GHashTable *asked, gb
   g_autoptr (SafeguardTable) questions
       = safeguard_response_make_table (response, "questions", NULL);
   g_autoptr (GArray) rows = find_new_questions (questions, asked);
-  g_autofree char *mapping = find_mapping (response);
+  g_autofree char *mapping = safeguard_cli_year_find_mapping (response);
   guint n_now = MIN (rows->len, QUESTIONS_PER_ROUND), n_saved = 0;
 
   *is_stopped = n_now == 0 || !introduce_round (response, n_now, rows->len - n_now);
@@ -189,8 +210,9 @@ safeguard_cli_year_ask_round (SafeguardResponse *response, GHashTable *asked, gb
 
       g_hash_table_add (asked, said);
       if (choice >= 0
-          && append_line (mapping, safeguard_cli_get_cell (questions, row + (guint)choice, "line"),
-                          &error))
+          && safeguard_cli_year_save_answer (
+              mapping, safeguard_cli_get_cell (questions, row + (guint)choice, "line"), NULL,
+              &error))
         n_saved++;
       if (error != NULL)
         safeguard_cli_print_error (error);
@@ -231,7 +253,7 @@ safeguard_cli_year_print_questions (SafeguardPage *page, SafeguardResponse *resp
         }
     }
 
-  g_autofree char *mapping = find_mapping (response);
+  g_autofree char *mapping = safeguard_cli_year_find_mapping (response);
   g_autofree char *how
       = g_strdup_printf ("To answer, copy the line under the correct choice into %s.", mapping);
 

@@ -28,6 +28,7 @@ typedef struct
   SafeguardYearlyReport *report;
   SafeguardCatalogue *catalogue;
   const char *area;
+  char *mapping; /* its path; NULL if no input has a path */
   gboolean csv, html, docx, workbook;
   GPtrArray *public_tables; /* NULL until one is needed */
 } Content;
@@ -39,6 +40,7 @@ content_free (gpointer data)
 
   g_clear_pointer (&self->public_tables, g_ptr_array_unref);
   g_clear_pointer (&self->report, safeguard_yearly_report_free);
+  g_free (self->mapping);
   g_free (self);
 }
 
@@ -139,6 +141,7 @@ static GPtrArray *
 load_office (const SafeguardFileRequest *request,
              const Role *roles,
              const char *const *folders,
+             char **mapping,
              GError **error)
 {
   g_autofree SafeguardInput **inputs = select_inputs (request, roles, FALSE);
@@ -158,6 +161,7 @@ load_office (const SafeguardFileRequest *request,
       g_free (file->folder);
       file->folder = g_strdup (folders != NULL ? folders[i] : roles[i] == ROLE_BESIDE ? "." : "");
     }
+  *mapping = safeguard_office_files_find_mapping (given);
 
   return safeguard_door_load_office (request, given, TRUE, error);
 }
@@ -168,6 +172,7 @@ read_report (const SafeguardFileRequest *request,
              Role *roles,
              const char *const *folders,
              SafeguardReportAsked asked,
+             char **mapping,
              GError **error)
 {
   for (guint i = 0; i < request->n_inputs; i++)
@@ -175,7 +180,7 @@ read_report (const SafeguardFileRequest *request,
       roles[i] = ROLE_RETURNS;
 
   g_autofree SafeguardInput **returns = select_inputs (request, roles, TRUE);
-  g_autoptr (GPtrArray) files = load_office (request, roles, folders, error);
+  g_autoptr (GPtrArray) files = load_office (request, roles, folders, mapping, error);
 
   asked.returns = returns;
 
@@ -289,6 +294,8 @@ list_parts (gpointer content, SafeguardResponse *response)
   safeguard_response_add_table (response, "published");
   safeguard_response_add_table (response, "withheld");
   safeguard_response_add_table (response, "questions");
+  safeguard_response_add_table (response, "wanted_totals");
+  safeguard_response_add_table (response, "ignored_lines");
   list_public_tables (self->report, response);
   safeguard_response_add_document (response, "report.html", SAFEGUARD_DOCUMENT_PUBLIC);
   safeguard_response_add_document (response, "report.xlsx", SAFEGUARD_DOCUMENT_PRIVATE);
@@ -297,15 +304,16 @@ list_parts (gpointer content, SafeguardResponse *response)
 }
 
 static SafeguardListing *
-list_about (const SafeguardYearlyReport *report)
+list_about (const SafeguardYearlyReport *report, const char *mapping)
 {
   static const SafeguardListingColumn columns[]
-      = {{"year", "Year"}, {"due", "Due", SAFEGUARD_COLUMN_DAY}, {NULL}};
+      = {{"year", "Year"}, {"due", "Due", SAFEGUARD_COLUMN_DAY}, {"mapping", "Mapping"}, {NULL}};
   SafeguardListing *listing = safeguard_listing_new ("about", "About this report", columns);
   g_autofree char *year = safeguard_financial_year_to_text ((gint)report->year);
 
   safeguard_listing_put_text (listing, year);
   safeguard_listing_put_day (listing, report->due);
+  safeguard_listing_put_text (listing, mapping);
 
   return listing;
 }
@@ -328,13 +336,17 @@ make_table (gpointer content, const char *id, GError **error)
   Content *self = content;
 
   if (g_str_equal (id, "about"))
-    return list_about (self->report);
+    return list_about (self->report, self->mapping);
   if (g_str_equal (id, "contents"))
     return safeguard_report_list_contents (self->report);
   if (g_str_equal (id, "published"))
     return safeguard_report_proof_list_published (self->report->proof);
   if (g_str_equal (id, "questions"))
     return safeguard_report_list_questions (self->report);
+  if (g_str_equal (id, "wanted_totals"))
+    return safeguard_report_list_wanted_totals (self->report);
+  if (g_str_equal (id, "ignored_lines"))
+    return safeguard_report_list_ignored_lines (self->report);
   if (g_str_equal (id, "withheld"))
     return safeguard_report_proof_list_withheld (self->report->proof);
   if (g_str_has_prefix (id, PUBLIC))
@@ -420,7 +432,7 @@ safeguard_door_answer_report (const SafeguardFileRequest *request, GError **erro
     return NULL;
   self->catalogue = asked.catalogue;
   self->area = asked.area;
-  self->report = read_report (request, roles, folders, asked, error);
+  self->report = read_report (request, roles, folders, asked, &self->mapping, error);
 
   return self->report != NULL ? safeguard_response_new (&funcs, g_steal_pointer (&self)) : NULL;
 }

@@ -70,6 +70,10 @@ safeguard_listing_read_cell (const SafeguardListing *self, guint row, guint colu
 /* A stored cell, which may be changed. Not for a computed table. */
 SafeguardListingCell *
 safeguard_listing_get_cell (const SafeguardListing *self, guint row, guint column);
+/* Adds a last column that has @text in every row. */
+void safeguard_listing_add_column (SafeguardListing *self,
+                                   SafeguardListingColumn column,
+                                   const char *text);
 /* Takes the column with that id away, if there is one. */
 void safeguard_listing_leave_out (SafeguardListing *self, const char *id);
 /* As people read it: "31 Dec 2025", "£1,240.00", "82.1%"; "" if it is empty. (transfer full) */

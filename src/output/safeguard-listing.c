@@ -155,6 +155,27 @@ safeguard_listing_read_cell (const SafeguardListing *self, guint row, guint colu
 }
 
 void
+safeguard_listing_add_column (SafeguardListing *self,
+                              SafeguardListingColumn column,
+                              const char *text)
+{
+  guint n_rows = safeguard_listing_get_n_rows (self), width = self->columns->len;
+  const SafeguardListingCell cell = {keep (self, text)};
+  g_autoptr (GArray) cells = self->cells;
+
+  self->cells = g_array_sized_new (FALSE, FALSE, sizeof cell, cells->len + n_rows);
+  for (guint row = 0; row < n_rows; row++)
+    {
+      g_array_append_vals (self->cells, &g_array_index (cells, SafeguardListingCell, row * width),
+                           width);
+      g_array_append_vals (self->cells, &cell, 1);
+    }
+  column.id = keep (self, column.id);
+  column.heading = keep (self, column.heading);
+  g_array_append_val (self->columns, column);
+}
+
+void
 safeguard_listing_leave_out (SafeguardListing *self, const char *id)
 {
   guint column = 0, kept = 0;

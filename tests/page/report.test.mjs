@@ -128,3 +128,31 @@ test('danger in a record is shown even if the report cannot be made', async () =
   await answered(page);
   assert.match(await page.innerText('#danger'), /Call 999.*d-7/);
 });
+
+test('finance’s totals are typed, corrected and saved', async () => {
+  const ledger = 'Date,Purpose,Paid in,Paid out\n01/05/2025,Grant,5000,\n02/06/2025,Training,,1200.50\n';
+  const page = await opened([file('ledger.csv', ledger), file('safeguard-year.txt', 'money spent in 2025-26 = £2,100.50\n')]);
+  const fund = async () => {
+    await expand(page);
+    return JSON.parse((await press(page, 'Save the figures for next year')).text).fund;
+  };
+  const give = async (label, amount) => {
+    await page.getByRole('textbox', {name: label}).fill(amount);
+    await page.getByRole('button', {name: 'Check these totals'}).click();
+    await answered(page);
+  };
+  assert.equal((await fund()).spending, null);
+  await give('How much was spent', '1,200.50');
+  assert.match(await page.innerText('.sg-preview'), /Fund statement \(not checked\)/);
+  await give('How much was received', 'lots');
+  assert.match(await page.innerText('#total-0-error'), /Enter an amount/);
+  await assertAccessible(page);
+  await give('How much was received', '£5,500');
+  await page.getByLabel('Use finance\'s total').check();
+  await page.getByRole('button', {name: 'Use these answers'}).click();
+  const {checked, income, spending} = await fund();
+  assert.deepEqual([checked, income, spending], [true, 5500, 1200.5]);
+  assert.deepEqual((await press(page, 'Save your answers')).text.trim().split('\n'), ['money spent in 2025-26 = 1,200.50',
+    'money received in 2025-26 = £5,500', 'money received in 2025-26 without its rows = £5,500']);
+  assert.deepEqual(page.troubles, []);
+});

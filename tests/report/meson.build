@@ -19,4 +19,5 @@ test('report-private', python, args: files('test_private.py'), depends: safeguar
 test('report-unknown', python, args: files('test_unknown.py'), depends: safeguard_cli, env: cli_env, suite: 'report')
 test('report-former-labels', python, args: files('test_former_labels.py'), depends: safeguard_cli, env: cli_env, suite: 'report')
 test('report-disputes', python, args: files('test_disputes.py'), depends: safeguard_cli, env: cli_env, suite: 'report', timeout: 120)
+test('report-finance-totals', python, args: files('test_finance_totals.py'), depends: safeguard_cli, env: cli_env, suite: 'report', timeout: 120)
 test('report-true-notes', python, args: files('test_true_notes.py'), depends: safeguard_cli, env: cli_env, suite: 'report')

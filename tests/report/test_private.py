@@ -113,7 +113,7 @@ class PrivateTest(unittest.TestCase):
             text, tables = self.publish()
             self.assertNotIn(MARKER.lower(), text.lower(), seed)
             self.assertIn('We worked well.', text)
-            self.assertEqual(tables['spending']['Total'], ['90.00'], seed)
+            self.assertEqual(tables['spending']['Total'], ['90.00', 'no'], seed)
             self.assertEqual(sum(float(row[0]) for row in tables['spending'].values()), 180, seed)
 
     def test_a_marker_reaches_no_chart(self):

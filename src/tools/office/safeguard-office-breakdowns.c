@@ -120,13 +120,17 @@ choose_rows (SafeguardOffice *self,
           g_ptr_array_add (answers, (gpointer)safeguard_office_print (self, "money %s = %s", name,
                                                                       choices[i % 3][1]));
         }
-      safeguard_office_ask_about_money (
+
+      SafeguardYearQuestion *question = safeguard_office_ask_about_money (
           self, safeguard_office_place (&(SafeguardOfficeLine){self, table, whole->row}, NULL),
           safeguard_office_print (self, "The line '%s' may include the %s %s it. Which rows count?",
                                   whole->label,
                                   n == 1 ? "line" : safeguard_office_print (self, "%d lines", n),
                                   step > 0 ? "below" : "above"),
           answers);
+
+      safeguard_question_add_row (question, safeguard_budget_side_get_parts (whole->side),
+                                  &(SafeguardOfficeLine){self, table, whole->row});
       answer = choices[guess][1];
     }
   if (g_str_equal (answer, "second"))

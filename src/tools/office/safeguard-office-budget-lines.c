@@ -450,11 +450,14 @@ ask_side (Reader *self, const SafeguardBudgetLine *line)
                                     safeguard_office_key (office, line->label), choices[k][1]));
     }
 
-  safeguard_office_ask_about_money (
+  SafeguardYearQuestion *question = safeguard_office_ask_about_money (
       office, safeguard_office_place (&(SafeguardOfficeLine){office, self->table, line->row}, NULL),
       safeguard_office_print (office, "I read the budget line '%s' as %s. What is it?", line->label,
                               choices[guess][0]),
       answers);
+
+  safeguard_question_add_row (question, safeguard_budget_side_get_parts (line->side),
+                              &(SafeguardOfficeLine){office, self->table, line->row});
 }
 
 gboolean
@@ -489,13 +492,17 @@ safeguard_office_doubt_sum (SafeguardOffice *self,
                                     self, "money %s = %s", safeguard_office_key (self, line->label),
                                     choices[i][1]));
     }
-  safeguard_office_ask_about_money (
+
+  SafeguardYearQuestion *question = safeguard_office_ask_about_money (
       self, safeguard_office_place (&(SafeguardOfficeLine){self, table, line->row}, NULL),
       safeguard_office_print (self,
                               "I left out the budget line '%s' as a %s, but the other lines do not "
                               "add up to it. What is it?",
                               line->label, line->is_total ? "total" : "balance"),
       answers);
+
+  safeguard_question_add_row (question, safeguard_budget_side_get_parts (line->side),
+                              &(SafeguardOfficeLine){self, table, line->row});
 
   return TRUE;
 }
@@ -527,13 +534,17 @@ ask_if_spent (Reader *self, const SafeguardBudgetLine *line)
                                     office, "money %s = %s",
                                     safeguard_office_key (office, line->label), choices[i][1]));
     }
-  safeguard_office_ask_about_money (
+
+  SafeguardYearQuestion *question = safeguard_office_ask_about_money (
       office, safeguard_office_place (&(SafeguardOfficeLine){office, self->table, line->row}, NULL),
       safeguard_office_print (
           office,
           "The budget line '%s' may be %s, but it is under spending. I counted it. What is it?",
           line->label, line->is_brought_forward ? "an opening balance" : "a transfer of reserves"),
       answers);
+
+  safeguard_question_add_row (question, SAFEGUARD_PARTS_SPENT,
+                              &(SafeguardOfficeLine){office, self->table, line->row});
 }
 
 static void

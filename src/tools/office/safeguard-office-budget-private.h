@@ -19,6 +19,15 @@ typedef enum
   SAFEGUARD_SIDE_MEMO, /* reserves, gifts in kind and other rows that are neither */
 } SafeguardBudgetSide;
 
+/* The figures that money on @side counts towards. */
+static inline SafeguardFundParts
+safeguard_budget_side_get_parts (SafeguardBudgetSide side)
+{
+  return side == SAFEGUARD_SIDE_INCOME     ? SAFEGUARD_PARTS_RECEIVED
+         : side == SAFEGUARD_SIDE_SPENDING ? SAFEGUARD_PARTS_SPENT
+                                           : SAFEGUARD_PARTS_BOTH_SIDES;
+}
+
 /* The entries that one budget table added to the records. */
 typedef struct
 {

@@ -59,13 +59,18 @@ char *safeguard_office_files_find_mapping (const GPtrArray *given);
 /* Gives every file its bytes, or marks it as unread. Fails with FILE_UNREADABLE for a file that was
  * named, with TOO_LARGE, or with STOPPED. */
 gboolean safeguard_office_files_load (GPtrArray *files, SafeguardMonitor *monitor, GError **error);
-/* Reads the tables of loaded files. @for_report leaves simple JSON files to the caller, and
- * uses no guessed column. If there are any, the result has the full reading in with_guesses.
+/* Reads the tables of loaded files. @for_report leaves simple JSON files to the caller.
  * @catalogue may be NULL. (transfer full) */
 SafeguardYearRecords *safeguard_office_files_read_records (const GPtrArray *files,
                                                            gboolean for_report,
                                                            SafeguardCatalogue *catalogue,
                                                            GError **error);
+/* Takes @records, which were read from @files for the report. Returns records that use no guess. If
+ * there are any guesses, the result has the full reading in with_guesses. (transfer full) */
+SafeguardYearRecords *safeguard_office_files_leave_out_guesses (const GPtrArray *files,
+                                                                SafeguardYearRecords *records,
+                                                                SafeguardCatalogue *catalogue,
+                                                                GError **error);
 
 /* Finds, loads and reads the records of a year. (transfer full) */
 SafeguardYearRecords *safeguard_year_records_read_inputs (SafeguardInput *const *inputs,

@@ -28,6 +28,20 @@ has_money (const SafeguardOfficeTable *table, const SafeguardOfficeRow *row)
   return FALSE;
 }
 
+/* Lets finance's totals for the row's side and year end @question. */
+static void
+add_row (SafeguardYearQuestion *question, const SafeguardOfficeLine *line)
+{
+  SafeguardFundParts parts = 0;
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+    if (safeguard_office_has_actuals (column) && has_amount (line->row, column))
+      parts |= safeguard_office_column_is (column, "in")    ? SAFEGUARD_PARTS_RECEIVED
+               : safeguard_office_column_is (column, "out") ? SAFEGUARD_PARTS_SPENT
+                                                            : SAFEGUARD_PARTS_SIDES_IN_USE;
+  safeguard_question_add_row (question, parts, line);
+}
+
 /* --- units */
 
 SafeguardMoneyUnit
@@ -179,10 +193,16 @@ safeguard_office_check_hidden_rows (SafeguardOffice *self, SafeguardOfficeTable 
   g_ptr_array_add (answers, (gpointer) "no, count only the rows that are shown");
   g_ptr_array_add (answers,
                    (gpointer)safeguard_office_print (self, "money %s = leave-out", subject));
-  safeguard_office_ask_about_money (self, at,
-                                    "Some rows with money are hidden or filtered out, and I "
-                                    "counted them. Do they belong to the fund?",
-                                    answers);
+
+  SafeguardYearQuestion *question
+      = safeguard_office_ask_about_money (self, at,
+                                          "Some rows with money are hidden or filtered out, and I "
+                                          "counted them. Do they belong to the fund?",
+                                          answers);
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+    if (safeguard_office_is_hidden (table, row) && has_money (table, row))
+      add_row (question, &(SafeguardOfficeLine){self, table, row});
 }
 
 /* --- unpaid rows */
@@ -214,7 +234,7 @@ safeguard_office_mark_unpaid_rows (SafeguardOfficeTable *table)
     }
 }
 
-static void
+static SafeguardYearQuestion *
 ask_about_unpaid_rows (SafeguardOffice *self, SafeguardCellPlace at, const char *subject)
 {
   g_autoptr (GPtrArray) answers = g_ptr_array_new ();
@@ -224,10 +244,12 @@ ask_about_unpaid_rows (SafeguardOffice *self, SafeguardCellPlace at, const char 
                    (gpointer)safeguard_office_print (self, "money %s = leave-out", subject));
   g_ptr_array_add (answers, (gpointer) "yes, count them");
   g_ptr_array_add (answers, (gpointer)safeguard_office_print (self, "money %s = read", subject));
-  safeguard_office_ask_about_money (self, at,
-                                    "Some rows are marked as committed, budgeted or cancelled, and "
-                                    "I left them out. Was that money paid?",
-                                    answers);
+
+  return safeguard_office_ask_about_money (
+      self, at,
+      "Some rows are marked as committed, budgeted or cancelled, and "
+      "I left them out. Was that money paid?",
+      answers);
 }
 
 void
@@ -237,6 +259,7 @@ safeguard_office_check_unpaid_rows (SafeguardOffice *self, SafeguardOfficeTable 
       = safeguard_office_print (self, "unpaid rows in %s", name_sheet (self, table->sheet));
   const char *answer = safeguard_office_get_mapped (self, "money", subject);
   gboolean needs_question = g_strcmp0 (answer, "leave out") != 0;
+  SafeguardYearQuestion *question = NULL;
   guint n_kept = 0;
 
   if (g_strcmp0 (answer, "read") == 0)
@@ -253,9 +276,10 @@ safeguard_office_check_unpaid_rows (SafeguardOffice *self, SafeguardOfficeTable 
       safeguard_office_remark (
           self, SAFEGUARD_YEAR_REMARK_READ_AS, at,
           "this row is marked as committed, budgeted or cancelled, so it is not counted");
-      if (needs_question)
-        ask_about_unpaid_rows (self, at, subject);
-      needs_question = FALSE;
+      if (needs_question && question == NULL)
+        question = ask_about_unpaid_rows (self, at, subject);
+      if (question != NULL)
+        add_row (question, &(SafeguardOfficeLine){self, table, row});
     }
   g_array_set_size (table->rows, n_kept);
 }

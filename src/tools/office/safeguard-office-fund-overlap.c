@@ -9,7 +9,11 @@
 
 #include <string.h>
 
-static const char *const parts[] = {"opening balance", "income", "spending"};
+static const char *const parts[] = {
+    [SAFEGUARD_PART_SPENT] = "spending",
+    [SAFEGUARD_PART_RECEIVED] = "income",
+    [SAFEGUARD_PART_BROUGHT_FORWARD] = "opening balance",
+};
 
 /* One source's opening balance, income or spending in one year. */
 typedef struct
@@ -48,9 +52,9 @@ add_shares (SafeguardOffice *self, const SafeguardFundSource *source, GArray *sh
       guint year = entry->day > SAFEGUARD_SOME_DAY
                        ? (guint)safeguard_day_number_get_financial_year (entry->day)
                        : self->records->year;
-      guint part = entry->kind == SAFEGUARD_ENTRY_BROUGHT_FORWARD ? 0
-                   : entry->kind == SAFEGUARD_ENTRY_SPENDING      ? 2
-                                                                  : 1;
+      guint part = entry->kind == SAFEGUARD_ENTRY_BROUGHT_FORWARD ? SAFEGUARD_PART_BROUGHT_FORWARD
+                   : entry->kind == SAFEGUARD_ENTRY_SPENDING      ? SAFEGUARD_PART_SPENT
+                                                                  : SAFEGUARD_PART_RECEIVED;
       guint k = first;
 
       while (k < shares->len
@@ -71,7 +75,7 @@ add_shares (SafeguardOffice *self, const SafeguardFundSource *source, GArray *sh
       share->contributed += entry->kind == SAFEGUARD_ENTRY_CONTRIBUTION ? entry->pence : 0;
       if (name != NULL
           && g_hash_table_add (share->names, (gpointer)safeguard_office_key (self, name))
-          && part == 1)
+          && part == SAFEGUARD_PART_RECEIVED)
         share->names_contributors |= safeguard_office_names_contributor (self, name);
     }
 }
@@ -165,6 +169,7 @@ ask_which (SafeguardOffice *self, const Share *kept, const Share *other, const c
   question->kind = "fund";
   question->is_about_values = TRUE;
   question->n_affected += other->positions->len;
+  safeguard_question_add_parts (question, 1u << kept->part, kept->year);
 }
 
 /* The larger amount is usually the more complete or more recent one. */

@@ -218,12 +218,19 @@ ask_role (const SafeguardOfficeLine *line, const SafeguardMoneyRow *row, const c
       g_ptr_array_add (answers, (gpointer)safeguard_office_print (self, "money %s = %s", subject,
                                                                   choices[k][1]));
     }
-  safeguard_office_ask_about_money (
+
+  SafeguardYearQuestion *question = safeguard_office_ask_about_money (
       self, safeguard_office_place (line, NULL),
       safeguard_office_print (
           self, "This row may be a %s, but the other rows do not prove it. I %s. What is it?",
           is_total ? "total" : "balance", is_counted ? "counted it" : "left it out"),
       answers);
+
+  SafeguardFundParts sides
+      = (row->in != 0 ? SAFEGUARD_PARTS_RECEIVED : 0) | (row->out != 0 ? SAFEGUARD_PARTS_SPENT : 0);
+
+  safeguard_question_add_row (
+      question, row->role == SAFEGUARD_ROW_OPENING ? SAFEGUARD_PARTS_BROUGHT_FORWARD : sides, line);
 }
 
 /* The role that a person has given to a row that is in doubt. If there is none, it asks. */

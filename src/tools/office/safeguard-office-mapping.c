@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Reads the lines of safeguard-year.txt: VERB SUBJECT = VALUE. Tables are identified by their
  * headings, because file names change. */
-#include "safeguard-office-private.h"
+#include "safeguard-office-finance-totals-private.h"
 
 #include "safeguard-extract-private.h"
 
@@ -289,11 +289,6 @@ check_line (SafeguardOffice *self, const char *verb, const char *subject, const 
     return safeguard_office_read_meaning (value) != SAFEGUARD_MARK_UNKNOWN
                ? NULL
                : "a mark must mean present, deputy, apologies, absent or not expected";
-  if (strcmp (verb, "money") == 0)
-    return safeguard_office_says ("money-answer", value)
-               ? NULL
-               : "money must be contribution, income, spending, nothing, first, second, both, "
-                 "pounds, read or leave-out";
   if (strcmp (verb, "colour") == 0)
     return g_ascii_strcasecmp (value, "closed") == 0 || g_ascii_strcasecmp (value, "open") == 0
                ? NULL
@@ -308,7 +303,7 @@ check_line (SafeguardOffice *self, const char *verb, const char *subject, const 
                        || find_replacement (value) != NULL)
                ? NULL
                : "write \"publish LABEL = yes\", \"= no\" or \"= as ANOTHER LABEL\"";
-  if (strcmp (verb, "name") == 0 || strcmp (verb, "years") == 0
+  if (strcmp (verb, "name") == 0 || strcmp (verb, "years") == 0 || strcmp (verb, "money") == 0
       || (strcmp (verb, "first") == 0 && strcmp (subject, "group") == 0))
     return NULL;
 
@@ -317,7 +312,7 @@ check_line (SafeguardOffice *self, const char *verb, const char *subject, const 
 }
 
 static const char *
-read_line (SafeguardOffice *self, const char *line)
+read_line (SafeguardOffice *self, SafeguardCellPlace at, const char *line)
 {
   const char *sign = strrchr (line, '=');
   gsize n_verb = strcspn (line, " \t=");
@@ -333,6 +328,11 @@ read_line (SafeguardOffice *self, const char *line)
       = strcmp (verb, "table") == 0 || strcmp (verb, "column") == 0 || strcmp (verb, "money") == 0;
   const char *value = is_of_tables ? safeguard_office_key (self, typed)
                                    : safeguard_office_print (self, "%s", typed);
+
+  /* A budget line can be called "Brought forward", so the value says which kind of line this is. */
+  if (strcmp (verb, "money") == 0 && !safeguard_office_says ("money-answer", value))
+    return safeguard_office_read_finance_total (self, at, subject, typed);
+
   const char *wrong = check_line (self, verb, subject, value);
   const char *named = safeguard_office_print (self, "%s", subject);
 
@@ -396,7 +396,7 @@ safeguard_office_read_mapping (SafeguardOffice *self, const char *name, GBytes *
           return;
         }
 
-      const char *wrong = read_line (self, line);
+      const char *wrong = read_line (self, at, line);
 
       if (wrong != NULL)
         safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT, at, "line %u is ignored: %s",

@@ -321,8 +321,9 @@ add_entry (Reader *self,
            gint64 pence)
 {
   SafeguardOfficeLine cells = get_cells (self, line);
-  SafeguardYearEntry entry = {safeguard_office_place_in (&cells, amounts->column), kind,
-                              .pence = pence, .is_from_budget = TRUE};
+  SafeguardYearEntry entry
+      = {safeguard_office_place_in (&cells, amounts->column), kind, .pence = pence,
+         .is_from_budget = TRUE, .is_in_thousands = amounts->unit == SAFEGUARD_UNIT_THOUSANDS};
 
   if (kind == SAFEGUARD_ENTRY_CONTRIBUTION)
     entry.party = safeguard_office_find_contributor (self->office, line->label);
@@ -479,6 +480,14 @@ has_other_side (const Reader *self, const Amounts *amounts, const SafeguardBudge
   return FALSE;
 }
 
+static SafeguardFundParts
+find_parts (const Amounts *amounts, const SafeguardBudgetLine *line)
+{
+  return line->side == SAFEGUARD_SIDE_MEMO
+             ? SAFEGUARD_PARTS_BROUGHT_FORWARD
+             : safeguard_budget_side_get_parts (get_side (amounts, line));
+}
+
 /* @columns is an array of Amounts. */
 static void
 check_unreadable (Reader *self, const GArray *columns)
@@ -509,7 +518,11 @@ check_unreadable (Reader *self, const GArray *columns)
             && !(line.side == SAFEGUARD_SIDE_MEMO && has_opening_balance (self, amounts->year))
             && (columns == self->actuals ? is_paid (self, &cells)
                                          : line.side != SAFEGUARD_SIDE_MEMO))
-          g_array_append_vals (found, &(SafeguardUnreadableCell){line.row, amounts->column}, 1);
+          g_array_append_vals (found,
+                               &(SafeguardUnreadableCell){
+                                   line.row, amounts->column,
+                                   columns == self->actuals ? find_parts (amounts, &line) : 0},
+                               1);
     }
   safeguard_office_ask_unreadable (self->office, self->table, found);
 }
@@ -856,6 +869,7 @@ safeguard_office_read_budgets (SafeguardOffice *self, GArray *sources)
     {
       SafeguardOfficeTable *table = g_ptr_array_steal_index (self->budgets, 0);
 
+      table->budget_year = find_table_year (self, table);
       safeguard_office_check_hidden_rows (self, table);
       safeguard_office_check_fund_years (self, table);
 
@@ -866,8 +880,7 @@ safeguard_office_read_budgets (SafeguardOffice *self, GArray *sources)
       if (table->sheet != sheet)
         first_on_sheet = source.first;
       sheet = table->sheet;
-      read_table (
-          &(Reader){self, table, lines, actuals, find_table_year (self, table), first_on_sheet});
+      read_table (&(Reader){self, table, lines, actuals, table->budget_year, first_on_sheet});
       g_ptr_array_add (self->tables, table);
       source.end = self->records->entries->len;
       g_array_append_val (sources, source);

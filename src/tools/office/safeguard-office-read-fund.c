@@ -422,8 +422,26 @@ read_entry (SafeguardOfficeLine *line, gpointer reading)
   return TRUE;
 }
 
+/* The figures that an amount in @column could count towards, whatever its sign. */
+static SafeguardFundParts
+find_parts (const SafeguardOfficeLine *line,
+            const SafeguardOfficeColumn *column,
+            const Reading *reading)
+{
+  if (mentions (line, reading, BROUGHT_FORWARD))
+    return SAFEGUARD_PARTS_BROUGHT_FORWARD;
+  if (!safeguard_office_column_is (column, "amount"))
+    return safeguard_office_column_is (column, "in") ? SAFEGUARD_PARTS_RECEIVED
+                                                     : SAFEGUARD_PARTS_SPENT;
+
+  return mentions (line, reading, SPENDING) ? SAFEGUARD_PARTS_SPENT
+         : mentions (line, reading, ANY_INCOME)
+             ? SAFEGUARD_PARTS_RECEIVED
+             : safeguard_budget_side_get_parts (find_side_above (line, reading));
+}
+
 static void
-check_unreadable (SafeguardOffice *self, SafeguardOfficeTable *table)
+check_unreadable (SafeguardOffice *self, SafeguardOfficeTable *table, const Reading *reading)
 {
   g_autoptr (GArray) found = g_array_new (FALSE, FALSE, sizeof (SafeguardUnreadableCell));
 
@@ -440,7 +458,9 @@ check_unreadable (SafeguardOffice *self, SafeguardOfficeTable *table)
             && !safeguard_office_get_pence (&line, column, &pence)
             && safeguard_office_hides_amount (self, table->sheet, row, column->index, has_amount))
           {
-            g_array_append_vals (found, &(SafeguardUnreadableCell){row, column}, 1);
+            g_array_append_vals (
+                found, &(SafeguardUnreadableCell){row, column, find_parts (&line, column, reading)},
+                1);
             break;
           }
     }
@@ -503,7 +523,7 @@ check_ledger (SafeguardOffice *self, SafeguardOfficeTable *table, const Reading 
 {
   if (safeguard_office_find_column (table, "day") == NULL)
     remove_breakdowns (self, table, reading);
-  check_unreadable (self, table);
+  check_unreadable (self, table, reading);
   SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
     if (safeguard_office_has_actuals (column))
       safeguard_office_check_unit (self, table, column, SAFEGUARD_UNIT_POUNDS);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "safeguard-office-private.h"
+#include "safeguard-office-finance-totals-private.h"
 
 /* What a cell's text no longer shows once it has been trimmed. @column counts from 0. */
 typedef enum
@@ -45,14 +45,16 @@ typedef struct
 {
   const SafeguardOfficeRow *row;
   const SafeguardOfficeColumn *column;
+  SafeguardFundParts parts; /* that its amount could change */
 } SafeguardUnreadableCell;
 
 /* Makes the fund provisional if there are any @cells, which are SafeguardUnreadableCell. */
 void safeguard_office_ask_unreadable (SafeguardOffice *self,
                                       SafeguardOfficeTable *table,
                                       const GArray *cells);
-/* Asks a question that keeps the fund out of the public report until it is answered. */
-void safeguard_office_ask_about_money (SafeguardOffice *self,
-                                       SafeguardCellPlace at,
-                                       const char *asks,
-                                       const GPtrArray *answers);
+/* Asks a question that keeps the fund out of the public report until it is answered. Returns it, as
+ * safeguard_office_ask() does. */
+SafeguardYearQuestion *safeguard_office_ask_about_money (SafeguardOffice *self,
+                                                         SafeguardCellPlace at,
+                                                         const char *asks,
+                                                         const GPtrArray *answers);

@@ -92,7 +92,7 @@ safeguard_office_has_actuals (const SafeguardOfficeColumn *column)
          || safeguard_office_column_is (column, "out");
 }
 
-void
+SafeguardYearQuestion *
 safeguard_office_ask_about_money (SafeguardOffice *self,
                                   SafeguardCellPlace at,
                                   const char *asks,
@@ -103,6 +103,8 @@ safeguard_office_ask_about_money (SafeguardOffice *self,
   question->kind = "fund";
   question->is_about_values = TRUE;
   question->n_affected++;
+
+  return question;
 }
 
 /* An answer covers only these cells, so it cannot hide one that breaks later. */
@@ -144,7 +146,8 @@ safeguard_office_ask_unreadable (SafeguardOffice *self,
 
   g_ptr_array_add (answers, (gpointer) "no money is missing");
   g_ptr_array_add (answers, (gpointer)safeguard_office_print (self, "money %s = nothing", name));
-  safeguard_office_ask_about_money (
+
+  SafeguardYearQuestion *question = safeguard_office_ask_about_money (
       self,
       safeguard_office_place_in (&(SafeguardOfficeLine){self, table, first->row}, first->column),
       safeguard_office_print (
@@ -153,4 +156,8 @@ safeguard_office_ask_unreadable (SafeguardOffice *self,
           is_xls ? "A formula in an .xls file looks empty, so save the file as .xlsx"
                  : "Type each amount as a number"),
       answers);
+
+  SAFEGUARD_OFFICE_FOREACH (SafeguardUnreadableCell, cell, cells)
+    safeguard_question_add_row (question, cell->parts,
+                                &(SafeguardOfficeLine){self, table, cell->row});
 }

@@ -4,6 +4,8 @@
 
 #include <math.h>
 
+#include "safeguard-year-fund-check-private.h"
+
 /* Fewer bars are read as quickly in the table, and more do not fit on a page with it. */
 #define MIN_BARS 3
 #define MAX_BARS 14
@@ -95,9 +97,11 @@ draw (const SafeguardPublicTable *table, const Design *design)
   for (guint i = 0; i < listed->len; i++)
     labels[i] = bars[i].label;
 
+  g_autofree char *title
+      = g_strconcat (design->title, table->is_unchecked ? SAFEGUARD_NOT_CHECKED : "", (char *)NULL);
   g_autofree char *alt_text = g_strdup_printf ("Bar chart. %s. It is drawn from the table “%s”.",
                                                design->title, table->listing->title);
-  SafeguardChart *chart = safeguard_chart_new (design->title, alt_text, design->format, labels);
+  SafeguardChart *chart = safeguard_chart_new (title, alt_text, design->format, labels);
 
   for (guint series = 0; series < n_series; series++)
     {

@@ -100,7 +100,7 @@ list_partners (const SafeguardYearFund *fund, const GArray *paid)
 
   SAFEGUARD_OFFICE_FOREACH (Paid, one, paid)
     {
-      gboolean is_missing = one->pence != 0 && !fund->is_too_large;
+      gboolean is_missing = one->pence != 0 && !fund->hides_payments;
 
       SAFEGUARD_OFFICE_FOREACH (SafeguardYearSum, sum, fund->contributions)
         is_missing &= g_strcmp0 (sum->name, one->name) != 0;
@@ -137,7 +137,8 @@ safeguard_report_add_contributions (const SafeguardReportMaking *self,
       const Paid *now = find_paid (this_year, sum->name),
                  *before = find_paid (last_year, sum->name);
       gint64 paid = now != NULL ? now->pence : sum->pence;
-      gboolean is_known = shows_zero || agency->is_from_fund || paid != 0;
+      gboolean is_known
+          = !fund->hides_payments && (shows_zero || agency->is_from_fund || paid != 0);
 
       safeguard_listing_put_text (listing, sum->name);
       safeguard_listing_put_number (listing, agency->has_last_year,

@@ -102,8 +102,8 @@ note_unasked (SafeguardYearlyReport *self, const SafeguardYearRecords *records)
     }
 }
 
-static const SafeguardYearRecords *
-get_full_records (const SafeguardYearlyReport *self)
+SafeguardYearRecords *
+safeguard_report_get_full_records (const SafeguardYearlyReport *self)
 {
   return self->records->with_guesses != NULL ? self->records->with_guesses : self->records;
 }
@@ -116,8 +116,12 @@ safeguard_report_list_questions (const SafeguardYearlyReport *self)
   SafeguardListing *listing
       = safeguard_listing_new ("questions", "Questions about the files", columns);
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearQuestion, question, get_full_records (self)->questions)
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearQuestion, question,
+                            safeguard_report_get_full_records (self)->questions)
     {
+      if (question->is_about_total)
+        continue;
+
       g_autofree char *place = safeguard_cell_place_to_text (&question->at);
 
       safeguard_listing_put_text (listing, place);
@@ -130,14 +134,16 @@ safeguard_report_list_questions (const SafeguardYearlyReport *self)
 void
 safeguard_report_add_guesses (SafeguardYearlyReport *self)
 {
-  const SafeguardYearRecords *records = get_full_records (self);
-  guint n = records->questions->len;
+  const SafeguardYearRecords *records = safeguard_report_get_full_records (self);
+  const SafeguardYearQuestion *first = NULL;
+  guint n = 0;
 
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearQuestion, question, records->questions)
+    if (!question->is_about_total && n++ == 0)
+      first = question;
   mark_sections (self, records);
-  if (n > 0)
+  if (first != NULL)
     {
-      const SafeguardYearQuestion *first
-          = &g_array_index (records->questions, SafeguardYearQuestion, 0);
       g_autofree char *place = safeguard_cell_place_to_text (&first->at);
 
       g_ptr_array_add (

@@ -81,7 +81,7 @@ safeguard_label_kind_of_column (const char *id)
       {"theme", SAFEGUARD_LABEL_TOPIC},     {"course", SAFEGUARD_LABEL_TOPIC},
       {"indicator", SAFEGUARD_LABEL_TOPIC}, {"purpose", SAFEGUARD_LABEL_PURPOSE},
       {"source", SAFEGUARD_LABEL_SOURCE},   {"how", SAFEGUARD_LABEL_METHOD},
-      {"provisional", SAFEGUARD_LABEL_OWN},
+      {"provisional", SAFEGUARD_LABEL_OWN}, {"checked", SAFEGUARD_LABEL_OWN},
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (columns); i++)

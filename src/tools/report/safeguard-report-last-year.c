@@ -87,7 +87,7 @@ settle_figures (SafeguardYearlyReport *report, const char *file, const Safeguard
 }
 
 /* Calculates the closing balance from the other rows, if all are known. The two rows about the
- * reserve may be absent. */
+ * reserve may be absent. A row for all income replaces the two that divide it. */
 static void
 carry_forward (SafeguardListing *statement)
 {
@@ -95,16 +95,20 @@ carry_forward (SafeguardListing *statement)
   {
     const char *id;
     int sign;
-  } terms[] = {{"brought_forward", 1}, {"contributions_paid", 1}, {"other_income", 1},
-               {"spending", -1},       {"from_reserve", 1},       {"to_reserve", -1}};
+    gboolean is_part_of_income;
+  } terms[] = {{"brought_forward", 1},    {"contributions_paid", 1, TRUE},
+               {"other_income", 1, TRUE}, {"income", 1},
+               {"spending", -1},          {"from_reserve", 1},
+               {"to_reserve", -1}};
   const GPtrArray *ids = safeguard_report_peek_row_ids (statement);
   SafeguardListingCell balance = {NULL, TRUE, 0};
+  gboolean has_all_income = safeguard_report_find_row (ids, "income") != SAFEGUARD_REPORT_NO_ROW;
 
   for (guint i = 0; i < G_N_ELEMENTS (terms); i++)
     {
       guint row = safeguard_report_find_row (ids, terms[i].id);
 
-      if (row == SAFEGUARD_REPORT_NO_ROW)
+      if (row == SAFEGUARD_REPORT_NO_ROW || (has_all_income && terms[i].is_part_of_income))
         continue;
       balance.has_number &= safeguard_listing_get_cell (statement, row, 1)->has_number;
       balance.number += terms[i].sign * safeguard_listing_get_cell (statement, row, 1)->number;
@@ -154,6 +158,7 @@ safeguard_report_take_last_year (SafeguardYearlyReport *self, const char *name, 
   g_autoptr (SafeguardDocument) document
       = safeguard_document_read_record (name, length > 0 ? text : "", length, &error);
   const SafeguardNode *root = document != NULL ? safeguard_document_get_root (document) : NULL;
+  const SafeguardNode *fund = safeguard_report_get_node (root, "fund");
   g_autofree char *before = safeguard_financial_year_to_text ((gint)self->year - 1);
 
   if (document == NULL)
@@ -164,6 +169,10 @@ safeguard_report_take_last_year (SafeguardYearlyReport *self, const char *name, 
   else
     {
       settle_figures (self, name, safeguard_report_get_node (root, "figures"));
-      settle_fund (self, name, safeguard_report_get_node (root, "fund"));
+      if (g_strcmp0 (safeguard_report_get_text (fund, "checked"), "false") != 0)
+        settle_fund (self, name, fund);
+      else
+        safeguard_report_note (self, safeguard_report_print (self, "The money in %s", name),
+                               "it was not checked against finance's totals");
     }
 }

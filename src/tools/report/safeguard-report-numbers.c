@@ -370,6 +370,27 @@ write_reserve (Writer *self)
 }
 
 static void
+write_check (Writer *self)
+{
+  static const char *const ids[] = {[SAFEGUARD_PART_SPENT] = "spending",
+                                    [SAFEGUARD_PART_RECEIVED] = "income",
+                                    [SAFEGUARD_PART_BROUGHT_FORWARD] = "brought_forward"};
+  const SafeguardYearlyReport *report = self->report;
+
+  if (report->has_money || !report->is_money_checked)
+    safeguard_json_add_boolean (self->json, "checked", report->is_money_checked);
+  else
+    safeguard_json_add_text (self->json, "checked", NULL);
+  safeguard_json_begin_list (self->json, "given_by_finance");
+  for (guint part = 0; part < SAFEGUARD_N_FUND_PARTS; part++)
+    if ((report->given & 1u << part) != 0)
+      safeguard_json_put_text (self->json, ids[part]);
+  safeguard_json_end_array (self->json);
+  if ((report->given & SAFEGUARD_PARTS_RECEIVED) != 0)
+    add_amounts (self, (const char *const[]){"income", NULL});
+}
+
+static void
 write_fund (Writer *self)
 {
   static const char *const ids[] = {"brought_forward", "contributions_paid", "other_income",
@@ -378,6 +399,7 @@ write_fund (Writer *self)
   begin (self, "fund");
   use (self, "statement");
   add_amounts (self, ids);
+  write_check (self);
   add_column (self, "spending_by_purpose", "spending", "spent");
   add_rows (self, "contributions", "contributions", "last_year agreed paid");
 

@@ -4,6 +4,7 @@
 #include "safeguard-reserve-year-private.h"
 #include "safeguard-monitor-private.h"
 #include "safeguard-year-answers-private.h"
+#include "safeguard-year-fund-check-private.h"
 
 /* A partnership's yearly report, made from its records: sections of tables, and what people wrote.
  */
@@ -63,6 +64,12 @@ typedef struct
   const char *notified_in_time, *reviewed_in_time; /* such as "notified on time" */
   guint n_undated_actions;       /* that may have been closed this year, but are not counted */
   SafeguardReserveYear reserves; /* from a file of fund events, which is not a stored record */
+  /* How the money in the files compares with finance's totals, even if it is withheld. */
+  SafeguardFundCheck checks[SAFEGUARD_N_FUND_PARTS];
+  gboolean has_money; /* the files or finance give a figure for this year */
+  gboolean is_money_checked;
+  SafeguardFundParts unchecked, given; /* of the figures that are published */
+  const char *money_caveat;            /* what the report says about those, or NULL */
 } SafeguardYearlyReport;
 
 typedef struct
@@ -91,8 +98,14 @@ void safeguard_report_write (const SafeguardYearlyReport *self, SafeguardJson *b
 SafeguardSummary *safeguard_report_summarise (const SafeguardYearlyReport *self);
 /* One row for each section, with what it lacks. (transfer full) */
 SafeguardListing *safeguard_report_list_contents (const SafeguardYearlyReport *self);
-/* The unanswered questions about the files, the most important first. (transfer full) */
+/* The unanswered questions about the files, the most important first. Those about finance's
+ * totals have their own list. (transfer full) */
 SafeguardListing *safeguard_report_list_questions (const SafeguardYearlyReport *self);
+/* Finance's totals that are missing or that disagree, with the line that gives each. (transfer
+ * full) */
+SafeguardListing *safeguard_report_list_wanted_totals (const SafeguardYearlyReport *self);
+/* The lines of the mapping that were ignored, and why. (transfer full) */
+SafeguardListing *safeguard_report_list_ignored_lines (const SafeguardYearlyReport *self);
 /* For the business unit too. (transfer full) */
 GBytes *safeguard_report_write_workbook (const SafeguardYearlyReport *self, GError **error);
 

@@ -119,6 +119,20 @@ void safeguard_report_add_findings (const SafeguardReportMaking *self);
 /* Records who requires each section, adds missing required sections, and finds the due date. */
 void safeguard_report_add_asked (const SafeguardReportMaking *self);
 
+/* The records that include any guesses, and that have the questions. */
+SafeguardYearRecords *safeguard_report_get_full_records (const SafeguardYearlyReport *self);
+
+/* Compares the money with finance's totals, and withholds @fund if they disagree. Returns FALSE if
+ * it does. */
+gboolean safeguard_report_check_money (const SafeguardReportMaking *self, SafeguardYearFund *fund);
+/* Marks the tables of the last section, and says what it still needs. Call it after its tables. */
+void safeguard_report_mark_money (SafeguardYearlyReport *self, const SafeguardYearFund *fund);
+/* Adds the summary's sentences about finance's totals. @lines frees them. */
+void safeguard_report_describe_totals (const SafeguardYearlyReport *self, GPtrArray *lines);
+/* Adds the member "wanted_totals". */
+void safeguard_report_write_wanted_totals (const SafeguardYearlyReport *self,
+                                           SafeguardJson *builder);
+
 /* Marks the sections that lack a guessed column, and lists the questions. Call it after all the
  * sections have been added. */
 void safeguard_report_add_guesses (SafeguardYearlyReport *self);

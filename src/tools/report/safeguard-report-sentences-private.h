@@ -18,6 +18,7 @@ typedef struct
   double cash;              /* the contributions in the public table "statement", or NAN */
   const char *notified_in_time, *reviewed_in_time; /* as in the table "reviews" */
   gboolean may_hide_absence;                       /* so its attendance may be too high */
+  gboolean is_unchecked; /* its money is not checked against finance's total */
 } SafeguardPublicTable;
 
 /* The number of rows, without any total. */

@@ -3,6 +3,7 @@ safeguard_sources += files(
   'safeguard-year-agenda-fund.c',
   'safeguard-year-agenda-stored.c',
   'safeguard-year-area-records.c',
+  'safeguard-year-fund-check.c',
   'safeguard-year-fund-events.c',
   'safeguard-year-fund.c',
   'safeguard-year-incident-steps.c',

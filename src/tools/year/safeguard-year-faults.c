@@ -90,10 +90,32 @@ add_examples (SafeguardJson *builder, const SafeguardYearQuestion *question, GHa
 }
 
 void
+safeguard_year_write_questions (const SafeguardYearRecords *records, SafeguardJson *builder)
+{
+  g_autoptr (GHashTable) samples = index_samples (records);
+
+  safeguard_json_begin_list (builder, "questions");
+  for (guint i = 0; i < records->questions->len; i++)
+    {
+      const SafeguardYearQuestion *question
+          = &g_array_index (records->questions, SafeguardYearQuestion, i);
+
+      begin_placed (builder, &question->at);
+      safeguard_json_add_text (builder, "asks", question->asks);
+      safeguard_json_add_texts (builder, "choices", question->choices);
+      safeguard_json_add_texts (builder, "lines", question->lines);
+      safeguard_json_add_text (builder, "kind", question->kind);
+      safeguard_json_add_integer (builder, "affects", question->n_affected);
+      add_examples (builder, question, samples);
+      safeguard_json_end_object (builder);
+    }
+  safeguard_json_end_array (builder);
+}
+
+void
 safeguard_year_write_faults (const SafeguardYearAsked *asked, SafeguardJson *builder)
 {
   const SafeguardYearRecords *records = asked->records;
-  g_autoptr (GHashTable) samples = index_samples (records);
 
   safeguard_json_begin_list (builder, "remarks");
   for (guint i = 0; i < records->remarks->len; i++)
@@ -117,22 +139,7 @@ safeguard_year_write_faults (const SafeguardYearAsked *asked, SafeguardJson *bui
       safeguard_json_end_object (builder);
     }
   safeguard_json_end_array (builder);
-  safeguard_json_begin_list (builder, "questions");
-  for (guint i = 0; i < records->questions->len; i++)
-    {
-      const SafeguardYearQuestion *question
-          = &g_array_index (records->questions, SafeguardYearQuestion, i);
-
-      begin_placed (builder, &question->at);
-      safeguard_json_add_text (builder, "asks", question->asks);
-      safeguard_json_add_texts (builder, "choices", question->choices);
-      safeguard_json_add_texts (builder, "lines", question->lines);
-      safeguard_json_add_text (builder, "kind", question->kind);
-      safeguard_json_add_integer (builder, "affects", question->n_affected);
-      add_examples (builder, question, samples);
-      safeguard_json_end_object (builder);
-    }
-  safeguard_json_end_array (builder);
+  safeguard_year_write_questions (records, builder);
   safeguard_json_add_boolean (builder, "incomplete",
                               safeguard_year_records_are_incomplete (records));
   safeguard_json_add_integer (builder, "other_files", records->n_other_files);

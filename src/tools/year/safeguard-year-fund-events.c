@@ -57,7 +57,7 @@ write_events (const Events *self, const SafeguardYearFund *fund, gint year)
     {
       const SafeguardYearSum *sum = &g_array_index (fund->contributions, SafeguardYearSum, i);
 
-      if (sum->agency != NULL && sum->agency->has_agreed)
+      if (sum->agency != NULL && sum->agency->has_agreed && !fund->hides_payments)
         write_event (self, "pledged", "from", sum->name, sum->agency->agreed);
       write_event (self, "received", "from", sum->name, MAX (sum->pence, 0));
     }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Marks the rows of a table that depend on a guess, so that no table states a guess as a fact. */
-#include "safeguard-year-subjects-private.h"
+#include "safeguard-year-rules-private.h"
 
 #define NOT_CONFIRMED "not confirmed"
 
@@ -173,6 +173,17 @@ safeguard_year_table_is_provisional (const SafeguardListing *listing,
   return safeguard_year_subject_is_provisional (subject, records);
 }
 
+static void
+mark_money (const SafeguardYearAsked *asked, SafeguardListing *listing)
+{
+  g_autoptr (SafeguardYearFund) fund = safeguard_year_ask_fund (asked);
+
+  if (safeguard_fund_checks_select (fund->checks, SAFEGUARD_CHECK_NO_FIGURE) == SAFEGUARD_PARTS_ALL)
+    safeguard_listing_add_checked (listing, asked->records->last_fund_year != 0);
+  else
+    safeguard_fund_checks_mark (fund->checks, SAFEGUARD_PARTS_ALL, listing);
+}
+
 SafeguardListing *
 safeguard_year_make_table (const SafeguardYearAsked *asked, const SafeguardYearSubject *subject)
 {
@@ -182,6 +193,8 @@ safeguard_year_make_table (const SafeguardYearAsked *asked, const SafeguardYearS
       && (safeguard_year_is_provisional (asked->records)
           || safeguard_year_subject_is_provisional (subject, asked->records)))
     mark_table (asked->records, subject, listing);
+  if (subject->list == safeguard_year_list_fund || subject->list == safeguard_year_list_statement)
+    mark_money (asked, listing);
   g_clear_pointer (&listing->data, g_array_unref);
   listing->free_data = NULL;
 
@@ -194,5 +207,6 @@ safeguard_year_is_detail (const SafeguardYearSubject *subject, const char *colum
   g_auto (GStrv) details = g_strsplit (subject->details != NULL ? subject->details : "", " ", -1);
 
   return g_str_equal (column, "place") || g_str_equal (column, "depends_on")
+         || g_str_equal (column, "checked")
          || g_strv_contains ((const char *const *)details, column);
 }

@@ -139,8 +139,7 @@ put_statement (SafeguardListing *listing, const SafeguardYearAsked *asked, GErro
   if (record == NULL)
     return FALSE;
 
-  g_autoptr (SafeguardYearFund) fund
-      = safeguard_year_fund_new (asked->records, safeguard_year_find_fund_year (asked), asked->on);
+  g_autoptr (SafeguardYearFund) fund = safeguard_year_ask_fund (asked);
 
   if (fund->is_too_large)
     {

@@ -324,7 +324,8 @@ ask (SafeguardYear *self, const GDate *on, const char *area, const char *owner, 
 static gboolean
 settle (SafeguardYearAsked *asked, SafeguardYearRecords **copy, GError **error)
 {
-  if (asked->records->counted->len == 0 && asked->owner == NULL)
+  if (asked->records->counted->len == 0 && asked->records->finance_totals->len == 0
+      && asked->owner == NULL)
     return safeguard_year_asked_settle (asked, error);
   *copy = safeguard_year_records_copy (asked->records);
 

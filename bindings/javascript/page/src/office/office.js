@@ -3,7 +3,7 @@
 // The business unit's open files and answers. The year and report screens share them until the files or the tab are closed.
 import {ending, refusal} from '../files.js';
 
-/** @typedef {{line: string, about: string, choice: string}} Answer `line` is for the library, and the rest is for people */
+/** @typedef {{line: string, subject?: string, about: string, choice: string}} Answer `about` and `choice` are for people */
 
 /** The library recognises saved answers by this name. */
 const ANSWERS_FILE = 'safeguard-year.txt';
@@ -106,6 +106,18 @@ class Office {
     this.returns = this.returns.filter(file => file.name !== name);
     this.unread = this.unread.filter(other => other !== name);
     this.savedAnswers.delete(name);
+  }
+
+  /**
+   * Adds an answer in place of any earlier line with its subject, including a saved one.
+   * @param {Answer & {subject: string}} answer
+   */
+  replaceAnswer(answer) {
+    const isOther = (/** @type {string} */ line) => line.split('=')[0].trim().toLowerCase() !== answer.subject;
+    for (const [name, text] of this.savedAnswers)
+      this.savedAnswers.set(name, text.split('\n').filter(isOther).join('\n'));
+    this.answers = [...this.answers.filter(other => isOther(other.line)), answer];
+    this.hasNewAnswers = true;
   }
 
   hasUnsavedAnswers() {

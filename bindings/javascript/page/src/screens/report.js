@@ -12,6 +12,7 @@ import {preview} from '../office/preview.js';
 import {givenAnswers, questionsForm} from '../office/questions.js';
 import {missingSections, publicationChecks} from '../office/report-result.js';
 import {areaField, officeArea, officeScreen} from '../office/screen.js';
+import {totalsForm} from '../office/totals.js';
 import {dangerOf} from '../office/year-result.js';
 import {saveFile} from '../record.js';
 
@@ -23,7 +24,7 @@ const YEAR = {id: 'year', kind: 'text', ask: 'Which year is the report for?',
   hint: 'For example, 2025-26. Leave blank to use the year that most of your records cover.'};
 
 /**
- * The year's answer has the questions about the files, and shows whether a child is in danger.
+ * The year's answer shows whether a child is in danger.
  * @param {import('../types').Tools} tools
  * @returns {Promise<Draft | {error: object}>}
  */
@@ -116,12 +117,13 @@ export const report = tools => officeScreen(tools, ({refresh, add}) => {
       const {report: answer, position, unchecked} = draft;
       const name = `yearly-report-${answer.year}`;
       fill(top, ...answer.notices.map(notice => paragraph(notice)),
-        unchecked ? paragraph(`These files could not be checked for overdue work or guessed columns: ${unchecked}`, 'sg-screen') : null,
+        unchecked ? paragraph(`These files could not be checked for overdue work: ${unchecked}`, 'sg-screen') : null,
         element('div', {class: 'sg-buttons sg-screen'},
           button('Save the Word draft', () => saveBase64(`${name}.docx`, answer.docx ?? '', DOCX), true),
           position && button('See what is overdue', () => tools.go('year'))),
         element('p', {class: 'govuk-body sg-screen'}, jumpLink('Go to the preview of the report', 'preview')),
-        questionsForm(position?.questions ?? [], 'Anything that depends on a guess is left out of the report until you answer.', restart),
+        questionsForm(answer.questions, 'Anything that depends on these is left out of the report until you answer.', restart),
+        totalsForm(answer.wanted_totals, restart),
         givenAnswers(tools.now().slice(0, 10), restart));
       fill(checks, missingSections(answer), publicationChecks(answer, restart), otherFormats(answer, name));
       fill(pages, subheading('Preview of the report', 'preview'),
