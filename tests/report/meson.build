@@ -20,4 +20,6 @@ test('report-unknown', python, args: files('test_unknown.py'), depends: safeguar
 test('report-former-labels', python, args: files('test_former_labels.py'), depends: safeguard_cli, env: cli_env, suite: 'report')
 test('report-disputes', python, args: files('test_disputes.py'), depends: safeguard_cli, env: cli_env, suite: 'report', timeout: 120)
 test('report-finance-totals', python, args: files('test_finance_totals.py'), depends: safeguard_cli, env: cli_env, suite: 'report', timeout: 120)
+test('report-ledger-layouts', python, args: files('test_ledger_layouts.py'), depends: safeguard_cli, env: cli_env,
+  suite: ['report', 'extended'], timeout: 300)
 test('report-true-notes', python, args: files('test_true_notes.py'), depends: safeguard_cli, env: cli_env, suite: 'report')
