@@ -123,6 +123,8 @@ compare_urgency (const SafeguardItemParts *one, const SafeguardItemParts *other)
 
   if (is_for_today (one) != is_for_today (other))
     return is_for_today (other) - is_for_today (one);
+  if (one->is_delay != other->is_delay)
+    return one->is_delay - other->is_delay;
   if (one->urgency != other->urgency)
     return (int)other->urgency - (int)one->urgency;
   if (one->is_postponed != other->is_postponed)

@@ -3,16 +3,25 @@
  * each step is checked. */
 #include "safeguard-casework-private.h"
 
+/* A step's own wait counts from its suggested date, if it can have one. Any other task has the wait
+ * of the step `other`, unless it is chased already. */
 static const char *
 find_limit (const SafeguardCasework *self, const SafeguardCaseTask *task)
 {
-  const SafeguardCaseworkStep *step = task->step;
+  const SafeguardCaseworkStep *step = task->step, *other = self->rules->other;
+  gboolean lacks_date = step->suggests != NULL && task->suggested == 0;
 
-  if (step->suggests != NULL && task->suggested == 0)
+  if (step->drifts_after != NULL && !lacks_date)
+    return safeguard_casework_choose_for (self, step->drifts_after, task);
+  if (other == NULL || (step->is_chased && task->suggested != 0))
     return NULL;
-  if (step->drifts_after == NULL && step->suggests == NULL)
-    step = self->rules->other;
-  return step != NULL ? safeguard_casework_choose (self, step->drifts_after, NULL) : NULL;
+
+  /* An older system may not have held such routine work. */
+  gboolean may_be_missing_data = step->suggests != NULL && step->drifts_after == NULL
+                                 && (task->entry->is_late || task->is_unknown);
+
+  return may_be_missing_data ? NULL
+                             : safeguard_casework_choose_for (self, other->drifts_after, task);
 }
 
 static gboolean

@@ -219,6 +219,7 @@ safeguard_casework_step_compile (SafeguardCaseworkRules *rules,
 {
   static const char *const owners[] = {"keeper", "social-care", NULL};
   const SafeguardNode *whose = safeguard_casework_rule_get (step, "whose");
+  const SafeguardNode *chased = safeguard_casework_rule_get (step, "chased");
   const char *item = safeguard_casework_rule_get_text (step, "item");
 
   step->item = item != NULL ? item : step->rule.id;
@@ -253,6 +254,8 @@ safeguard_casework_step_compile (SafeguardCaseworkRules *rules,
   step->is_for_each_report = safeguard_casework_rule_is_set (step, "each-report");
   step->is_implied = safeguard_casework_rule_is_set (step, "implied");
   step->is_chased = safeguard_casework_rule_is_set (step, "chased");
+  if (chased != NULL && chased->kind != SAFEGUARD_NODE_SCALAR)
+    step->chased_if = safeguard_when_read (rules, chased, log);
   step->answers_reports = safeguard_casework_rule_is_set (step, "answers");
   step->warns = safeguard_casework_rule_is_set (step, "warns");
   step->is_social_cares = whose != NULL ? safeguard_node_as_choice (whose, owners, log) == 1

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-foreach name : ['after-death', 'backlog', 'compare', 'ended-undone', 'endings', 'enquiry-outcome', 'everyday-entries',
+foreach name : ['after-death', 'backlog', 'compare', 'drift', 'ended-undone', 'endings', 'enquiry-outcome', 'everyday-entries',
                 'guarantees', 'imports', 'later-entries', 'later-forms', 'many-forms', 'notifying', 'old-tasks', 'ordinary',
                 'private-fostering', 'reminders', 'snapshot', 'stages', 'ten-rules']
   test('histories-' + name, python, args: files('test_' + name.underscorify() + '.py'), depends: libsafeguard,

@@ -87,7 +87,7 @@ safeguard_concern_say_awaited (SafeguardConcernItems *self,
 {
   const SafeguardCasework *casework = self->file->casework;
   gboolean is_with_social_care
-      = safeguard_casework_is (casework, SAFEGUARD_TERM_REFERRED)
+      = safeguard_casework_is (casework, SAFEGUARD_TERM_SOCIAL_CARE_TOLD)
         || (!is_for_report && safeguard_casework_is (casework, SAFEGUARD_TERM_HELD));
   /* Someone who reads that they are waiting may think that the referral has been made. */
   const char *start = is_with_social_care ? "Waiting for children's social care: "
