@@ -29,8 +29,9 @@ TYPED = {'action-changed': {'owner': 'health'}, 'moderated': {'agree-rest': 'yes
          'reviewer-checked': dict.fromkeys(('involved-in-case', 'works-for-agency', 'conflict-of-interest'), 'no')}
 # A discussion that names no report considers all that is known, and a referral passes it all on.
 ABOUT_EVERYTHING = {'strategy-discussion', 'referral-sent', 'referral-received'}
-# One call can report two allegations, and there is only one household to check.
-ABOUT_BOTH = {('designated-officer-informed', 'lado-informed'), ('step-done', 'consider-other-children')}
+# One call can report two allegations, there is only one household to check, and a notification covers every child.
+ABOUT_BOTH = {('designated-officer-informed', 'lado-informed'), ('step-done', 'consider-other-children'),
+              ('notification-sent', 'further-child')}
 RECORDS_MONEY = {'received', 'lapsed', 'pledged', 'cut-notified', 'budgeted', 'carried-forward', 'shares-pledged',
                  'committed', 'decided', 'signed'}
 REPORTS = {'facts', 'note', 'observed', 'went-missing', 'allegation-known'}
