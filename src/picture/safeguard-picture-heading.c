@@ -178,18 +178,26 @@ say_next_step (SafeguardSummary *summary)
                          : g_strconcat ("Next step: ", act, NULL);
 }
 
-/* Red is for a child's safety. Whoever reads a picture cannot change the record's entries. */
+/* While a child is in danger, every notice is about that, unless it is about a source. */
+static gboolean
+is_about_safety (SafeguardSummary *summary, const char *notice)
+{
+  return g_strv_contains (safeguard_summary_get_safety_notices (summary), notice)
+         || (safeguard_summary_is_danger (summary)
+             && g_strv_contains (safeguard_summary_get_other_notices (summary), notice));
+}
+
+/* Whoever reads a picture cannot change the record's entries. */
 static void
 add_notices (SafeguardSvg *svg, SafeguardSummary *summary)
 {
   const char *const *notices = safeguard_summary_get_notices (summary);
-  const char *const *safety = safeguard_summary_get_safety_notices (summary);
 
   for (guint i = 0; notices[i] != NULL; i++)
     if (!safeguard_summary_is_entry_notice (summary, i))
       safeguard_svg_add_text (svg,
-                              g_strv_contains (safety, notices[i]) ? SAFEGUARD_TEXT_STYLE_ALARM
-                                                                   : SAFEGUARD_TEXT_STYLE_PLAIN,
+                              is_about_safety (summary, notices[i]) ? SAFEGUARD_TEXT_STYLE_ALARM
+                                                                    : SAFEGUARD_TEXT_STYLE_PLAIN,
                               notices[i]);
 }
 

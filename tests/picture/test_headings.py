@@ -36,7 +36,8 @@ class Picture:
         root = ElementTree.fromstring(answer['svg'])
         self.summary, self.title = answer['summary'], root.findtext(f'{SVG}title')
         self.lines = [line.text for line in root.findall(f'{SVG}text')]
-        self.red = [line.text for line in root.findall(f'{SVG}text') if line.get('class') == 'sg-alarm']
+        red = [line.text for line in root.findall(f'{SVG}text') if line.get('class') == 'sg-alarm']
+        self.red = ' '.join(' '.join(red).split())
         self.words = ' '.join(' '.join(self.lines).split())
 
 
@@ -95,12 +96,12 @@ class Notices(unittest.TestCase):
 
     def test_a_safety_notice_is_red_and_a_caveat_is_not(self):
         picture = Picture('incident', SENT, area='stockport')
-        summary, red = picture.summary, ' '.join(' '.join(picture.red).split())
+        summary = picture.summary
         caveats = set(summary['notices']) - {*summary['safety_notices'], *summary['other_notices']}
         self.assertTrue(caveats and summary['safety_notices'])
         for notice in *caveats, *summary['safety_notices']:
             self.assertIn(notice, picture.words)
-            self.assertEqual(notice in red, notice not in caveats, notice)
+            self.assertEqual(notice in picture.red, notice not in caveats, notice)
 
     def test_a_report_of_risk_that_was_set_aside_is_kept(self):
         events = [RAISED, ('at-risk', '2026-11-03'), ('at-risk-ended', '2026-11-20'), ('at-risk', '2026-11-10')]
@@ -112,7 +113,7 @@ class Notices(unittest.TestCase):
         picture = Picture('concern', [('facts', '2026-11-02', {'immediate-danger': 'yes'})])
         self.assertTrue(picture.summary['other_notices'])
         for notice in picture.summary['other_notices']:
-            self.assertIn(notice, picture.words)
+            self.assertIn(notice, picture.red)
 
 
 class Calendars(unittest.TestCase):
