@@ -61,7 +61,8 @@ task('a local review that is already under way is put on hold', () => pages, asy
   await check('review-under-way-form');
   await press(page, 'Show what to do');
   await check('review-under-way');
-  assert.equal(await page.innerText('.sg-answer__when'), 'By Mon 4 Jan 2027 (suggested)');
+  // The headline asks for the report 7 working days before it is published.
+  assert.equal(await page.innerText('.sg-answer__when'), 'By Thu 18 Feb 2027: 37 working days left');
   // Six months from the decision.
   assert.match(await page.textContent('.sg-two > :first-child'), /Mon 1 Mar 2027/);
   assert.equal(await page.locator('.sg-tag--overdue, .sg-answer--today').count(), 0);
