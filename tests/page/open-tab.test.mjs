@@ -60,6 +60,17 @@ task('a record passes its deadline while somebody is typing', () => pages, async
   await check('deadline-passed');
 });
 
+test('half of a council’s name is not an error because the answer changed', async () => {
+  const page = await openRecords(await pages.open('', MONDAY), [RETURNED]);
+  await page.getByText('Change the area').click();
+  await page.fill('#q-area', 'Lee');
+  await pass(page, HOUR);
+  await strip(page, '28 hours left');
+  await page.keyboard.type('d');
+  await page.getByRole('option', {name: 'Leeds', exact: true}).waitFor();
+  assert.deepEqual([await page.inputValue('#q-area'), await page.innerText('#errors')], ['Leed', '']);
+});
+
 test('a form stays as it is, and the record is up to date when it closes', async () => {
   const page = await openRecords(await pages.open('', MONDAY), [RETURNED]);
   await page.getByRole('button', {name: /^Return home interview held/}).click();

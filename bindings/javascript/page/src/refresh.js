@@ -80,6 +80,22 @@ function copyState(old, current) {
 }
 
 /**
+ * Moving a field takes the focus from it for a moment. It must not then check a half-typed answer.
+ * @template T
+ * @param {() => T} redraw
+ */
+function withoutLeavingField(redraw) {
+  const listening = new AbortController();
+  for (const type of ['blur', 'focusout', 'change'])
+    addEventListener(type, event => event.stopPropagation(), {capture: true, signal: listening.signal});
+  try {
+    return redraw();
+  } finally {
+    listening.abort();
+  }
+}
+
+/**
  * Keeps the open sections, the choices, the focus and the position on the screen. A text field must be reused by `redraw`.
  * @template T
  * @param {HTMLElement} root
@@ -89,7 +105,7 @@ export function keepReadersPlace(root, redraw) {
   const before = [...findLandmarks(root)].map(([name, node]) => ({name, node, box: node.getBoundingClientRect()}));
   const focused = before.find(({node}) => node === document.activeElement);
   const isAtTop = scrollY === 0;
-  const result = redraw();
+  const result = withoutLeavingField(redraw);
   const after = findLandmarks(root);
 
   for (const {name, node} of before) {

@@ -124,7 +124,8 @@ function show(screen, tools, answers, earlier) {
   /** @type {import('./types').FirstPage | null} while it is shown */
   let firstPage = null;
   // A refresh reuses these, so that they keep their messages and whatever has been typed.
-  const [state, copied, fields] = [element('p', {class: 'govuk-body', role: 'status'}), element('div', {role: 'status'}), element('div', {})];
+  /** @type {HTMLElement[]} */
+  let [state, copied, fields] = [];
   const clicked = clicksIn(node);
 
   /** @param {string} title @param {boolean} canStartAgain @param {...(Node | null)} content */
@@ -316,10 +317,10 @@ function show(screen, tools, answers, earlier) {
       ? paragraph(`The answer has changed since you saved this file. The previous answer was: ${earlier}`, 'sg-note') : null;
     // Removing the last confirmation would move the control that is being used.
     const done = confirmation ? paragraph(confirmation, 'sg-done') : editedId ? page.querySelector('.sg-done') : null;
-    state.replaceChildren(isUnsaved(answers)
+    state = element('p', {class: 'govuk-body', role: 'status'}, isUnsaved(answers)
       ? element('span', {}, element('strong', {class: 'sg-tag'}, 'Not saved'), ' This page keeps nothing after you close it.') : '');
-    copied.replaceChildren();
-    fields.replaceChildren(authorField(answers), changeArea(view, screen.areaLabel));
+    copied = element('div', {role: 'status'});
+    fields = element('div', {}, authorField(answers), changeArea(view, screen.areaLabel));
     turnTo(screen.recordTitle ?? screen.title, false, ...layOut(view, sections, [done, changed]));
     shown = view;
     tools.say([confirmation, summary.danger ? '' : summary.headline].filter(Boolean).join('. '));
