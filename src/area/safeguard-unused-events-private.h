@@ -14,3 +14,5 @@ void safeguard_unused_events_add_type (SafeguardResult *result,
                                        const char *reason);
 /* Text that is too long to read. */
 void safeguard_unused_events_check_text (SafeguardResult *result);
+/* For an answer to `happened-again` that is about no report. */
+void safeguard_unused_events_add_again (SafeguardResult *result, SafeguardDayNumber day);

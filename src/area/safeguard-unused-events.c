@@ -28,6 +28,18 @@ safeguard_unused_events_add (SafeguardResult *result, SafeguardEvent *event, con
 }
 
 void
+safeguard_unused_events_add_again (SafeguardResult *result, SafeguardDayNumber day)
+{
+  g_autofree char *date = safeguard_day_number_to_text (day);
+
+  safeguard_result_take_warning (
+      result, g_strdup_printf ("The answer to '" SAFEGUARD_ASK_AGAIN "' dated %s has no effect, "
+                               "because it follows no repeated report about the same child. If "
+                               "something has happened, record what it was.",
+                               date));
+}
+
+void
 safeguard_unused_events_check_text (SafeguardResult *result)
 {
   const GPtrArray *events = safeguard_history_get_events (result->context.history);

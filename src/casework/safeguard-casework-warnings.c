@@ -124,6 +124,12 @@ safeguard_casework_find_warning (const SafeguardCasework *self)
   return found;
 }
 
+gboolean
+safeguard_casework_is_warned (const SafeguardCasework *self)
+{
+  return self->warning != NULL || safeguard_casework_is (self, SAFEGUARD_TERM_UNSAFE_TO_TELL);
+}
+
 SafeguardTellFamily
 safeguard_casework_rate_warning (const SafeguardCasework *self)
 {

@@ -5,6 +5,7 @@
 #include "safeguard-notes-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-result-private.h"
+#include "safeguard-unused-events-private.h"
 
 #define KEY(fact) GINT_TO_POINTER (fact)
 
@@ -235,17 +236,8 @@ answer_repeats (SafeguardStatements *self, guint position, GPtrArray *asked, GHa
       else
         g_hash_table_add (resent, repeat);
     }
-  if (is_used)
-    return;
-
-  g_autofree char *date = safeguard_day_number_to_text (safeguard_entry_get_day (&answer->entry));
-
-  safeguard_result_take_warning (
-      self->result,
-      g_strdup_printf ("The answer to '" SAFEGUARD_ASK_AGAIN "' dated %s has no effect, "
-                       "because it follows no repeated report about the same child. If "
-                       "something has happened, record what it was.",
-                       date));
+  if (!is_used)
+    safeguard_unused_events_add_again (self->result, safeguard_entry_get_day (&answer->entry));
 }
 
 /* A note that names a sign also hints at harm in general. The hint is not new if no sign is. */

@@ -11,6 +11,7 @@ concern:
   chase-service: [*chased]
   decide-on-harm: [strategy-discussion]
   check-note: [{act: note-reviewed, name: Confirm or reject what the note suggests}]
+  ask-whether-died: [{act: child-death-known, name: The child has died}, {act: step-done, name: The child has not died}]
   child-seen: &visit [visit-attempted]
   looked-after-first-visit-held: *visit
   looked-after-child-visited: *visit
