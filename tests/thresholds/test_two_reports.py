@@ -78,6 +78,15 @@ class Reports(unittest.TestCase):
             record.add('note', at=f'2025-11-{day}', text=BRUISE)
         self.assertEqual(preset_reports(record), [])
 
+    def test_two_reports_of_one_day_can_be_told_apart(self):
+        for entries in ([('note', {'text': BRUISE}), ('note', {'text': DISCLOSURE})],
+                        [('facts', {'neglect': True}), ('facts', {'domestic-abuse': True})]):
+            record = open_case()
+            reports = [record.add(event, fields, at='2025-11-18') for event, fields in entries]
+            tasks = open_tasks(record, 'report-decided')
+            self.assertEqual([[one for one in reports if one in tasks[report]['to_do_label']] for report in reports],
+                             [[report] for report in reports])
+
     def test_a_note_can_be_confirmed_from_its_task(self):
         record = open_case()
         notes = add_notes(record)
@@ -206,6 +215,8 @@ class Enquiries(unittest.TestCase):
         self.record.add('strategy-discussion', at='2025-11-06', covers=[self.second])
         self.say_no(self.second)
         self.assertEqual(self.conference_dates(), ['2025-11-25'])  # 15 working days from 4 November.
+        self.say_no(self.second)
+        self.assertEqual(self.conference_dates(), ['2025-11-25'], 'the same "no" was entered twice')
         self.say_no(self.first)
         self.assertEqual(self.conference_dates(), [])
 

@@ -16,5 +16,6 @@ gboolean safeguard_worry_was_acted_on (const SafeguardConcernFile *file,
 /* The entry that a value of `covers` names, or NULL. */
 SafeguardConcernEntry *safeguard_concern_find_covered (const SafeguardConcernFile *file,
                                                        const SafeguardNode *id);
-gboolean safeguard_concern_names_one_report (const SafeguardConcernFile *file,
-                                             SafeguardEvent *event);
+/* The report that @event names in `covers`, or NULL unless it names exactly one. */
+const SafeguardCaseEntry *safeguard_concern_find_only_covered (const SafeguardConcernFile *file,
+                                                               SafeguardEvent *event);

@@ -42,8 +42,8 @@ safeguard_concern_find_covered (const SafeguardConcernFile *file, const Safeguar
 }
 
 /* A note and its reviews are one report. */
-gboolean
-safeguard_concern_names_one_report (const SafeguardConcernFile *file, SafeguardEvent *event)
+const SafeguardCaseEntry *
+safeguard_concern_find_only_covered (const SafeguardConcernFile *file, SafeguardEvent *event)
 {
   const SafeguardCaseEntry *found = NULL;
 
@@ -55,10 +55,10 @@ safeguard_concern_names_one_report (const SafeguardConcernFile *file, SafeguardE
           = listed != NULL ? safeguard_case_entry_get_origin (&listed->entry) : found;
 
       if (found != NULL && origin != found)
-        return FALSE;
+        return NULL;
       found = origin;
     }
-  return found != NULL;
+  return found;
 }
 
 /* The engine may not have read @action yet, so this looks at the event itself. */
