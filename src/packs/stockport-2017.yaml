@@ -3089,7 +3089,10 @@ governance:
           report-section: activity
           fields:
             lead-practitioner: {name: Lead practitioner, type: text}
-            family-agrees: {name: The family agrees to early help, type: yes-or-no}
+            family-agrees:
+              name: The family agrees to early help
+              type: yes-or-no
+              follow-up: {values: ["no"], do: &unmet-needs "Decide whether the child's unmet needs call for a referral to children's social care."}
             child-views: {name: What the child says, type: text}
             strengths: {name: What is going well, type: text}
             needs:
@@ -3148,6 +3151,7 @@ governance:
               required: true
               help: If the family declined help or moved, consider whether the child's unmet needs call for a referral.
               closes-as: [stepped-up, declined, moved]
+              follow-up: {values: [declined], do: *unmet-needs}
           cite: *early-help
     channel:
       name: A Prevent referral and Channel support
@@ -3219,6 +3223,7 @@ governance:
                 not-taken-on: Not taken on
                 consent-refused: Consent refused
                 passed-to-another-service: Passed to another service
+              follow-up: {values: [consent-refused], do: Agree with the police and children's social care how to manage the risk without Channel.}
               required: true
           cite: *channel
     marac:
@@ -3366,6 +3371,12 @@ governance:
                 female-genital-mutilation: Female genital mutilation
                 radicalisation: Radicalisation
                 going-missing: Going missing
+              follow-up:
+                values: [modern-slavery, forced-marriage, female-genital-mutilation, radicalisation]
+                urgency: today
+                do: >-
+                  Check which extra steps this concern needs. Consider the police and a protection order for female genital mutilation or
+                  forced marriage, the National Referral Mechanism for modern slavery, and Prevent for radicalisation.
             risk:
               name: Level of risk
               type: choice
@@ -3453,6 +3464,7 @@ governance:
                 team-around-the-adult: Team around the adult
                 no-support-needed: No support needed
                 support-declined: Support declined
+              follow-up: {values: [support-declined], do: "Decide whether the young person is at risk without support. If so, tell adult social care."}
               required: true
           cite: *transition
     home-education:
@@ -3480,7 +3492,10 @@ governance:
           table: New home education arrangements
           report-section: activity
           fields:
-            known-to-social-care: {name: Known to children's social care, type: yes-or-no}
+            known-to-social-care:
+              name: Known to children's social care
+              type: yes-or-no
+              follow-up: {values: ["yes"], do: "Tell the child's social worker, or children's social care, that the child is educated at home."}
           cite: *home-education
         home-education-reviewed:
           name: The arrangement is reviewed

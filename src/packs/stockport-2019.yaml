@@ -2756,7 +2756,10 @@ governance:
           report-section: activity
           fields:
             lead-practitioner: {name: Lead practitioner, type: text}
-            family-agrees: {name: The family agrees to early help, type: yes-or-no}
+            family-agrees:
+              name: The family agrees to early help
+              type: yes-or-no
+              follow-up: {values: ["no"], do: &unmet-needs "Decide whether the child's unmet needs call for a referral to children's social care."}
             child-views: {name: What the child says, type: text}
             strengths: {name: What is going well, type: text}
             needs:
@@ -2815,6 +2818,7 @@ governance:
               required: true
               help: If the family declined help or moved, consider whether the child's unmet needs call for a referral.
               closes-as: [stepped-up, declined, moved]
+              follow-up: {values: [declined], do: *unmet-needs}
           cite: *early-help
     board-agreement:
       name: An agreement between boards

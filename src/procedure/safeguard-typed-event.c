@@ -118,9 +118,8 @@ check_answers (const SafeguardTypedField *self,
     if (self->type == SAFEGUARD_TYPED_YES_OR_NO)
       safeguard_node_as_choice (answer, yes_or_no, log);
     else if (safeguard_node_as_text (answer, log) != NULL
-             && (self->type != SAFEGUARD_TYPED_CHOICE
-                 || safeguard_node_get (self->choices, answer->text) == NULL))
-      reject (answer, log, self->id, "must be a single choice that includes this answer");
+             && safeguard_node_get (self->choices, answer->text) == NULL)
+      reject (answer, log, self->id, "must be a choice that includes this answer");
 }
 
 static void
@@ -183,6 +182,8 @@ read_field (SafeguardTypedField *self, const SafeguardNode *node, SafeguardIssue
   read_once_for_each (self, safeguard_node_get (node, "once-for-each"), log);
   self->closes_as = safeguard_node_get (node, "closes-as");
   check_answers (self, self->closes_as, log);
+  if (self->closes_as != NULL && self->type == SAFEGUARD_TYPED_CHOICES)
+    reject (node, log, self->id, "has 'closes-as', so it must be a single choice");
   self->due_for = safeguard_node_as_id (safeguard_node_get (node, "due-for"), log);
   if (self->due_for != NULL && self->type != SAFEGUARD_TYPED_DATE)
     reject (node, log, self->id, "has 'due-for', so its type must be 'date'");
@@ -501,15 +502,20 @@ safeguard_typed_field_find_answer (const SafeguardTypedField *self,
                                    const SafeguardNode *answers,
                                    SafeguardEvent *event)
 {
+  const SafeguardNode *several
+      = safeguard_node_get (safeguard_event_peek_payload (event, NULL), self->id);
   const char *given = safeguard_event_peek_particular (event, self->id);
 
-  if (given == NULL || answers == NULL)
-    return NULL;
-  if (self->type == SAFEGUARD_TYPED_YES_OR_NO)
+  if (given != NULL && self->type == SAFEGUARD_TYPED_YES_OR_NO)
     given = g_str_equal (given, "true") ? "yes" : g_str_equal (given, "false") ? "no" : given;
   SAFEGUARD_NODE_FOREACH (answer, answers)
-    if (g_strcmp0 (answer->text, given) == 0)
-      return answer->text;
+    {
+      if (g_strcmp0 (answer->text, given) == 0)
+        return answer->text;
+      SAFEGUARD_NODE_FOREACH (one, self->type == SAFEGUARD_TYPED_CHOICES ? several : NULL)
+        if (g_strcmp0 (answer->text, one->text) == 0)
+          return answer->text;
+    }
 
   return NULL;
 }

@@ -265,7 +265,8 @@ class Systems(unittest.TestCase):
     def test_child_death_response(self):
         record = process(STOCKPORT_2010, 'child-death-review')
         self.assertEqual(to_do(record)['joint-response-begun'].urgency, 'now')
-        self.assert_closes(record, 'joint-response-begun', event('panel-reviewed', needs_review=True))
+        self.assert_closes(record, 'joint-response-begun', event('panel-reviewed', needs_review=True),
+                           event('step-done', step='follow-up/needs-review@e3'))
         self.assertEqual(totals(record)['It may need a serious case review'], 1)
 
     def test_child_death_overview_panel(self):

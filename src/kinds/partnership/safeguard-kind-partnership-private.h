@@ -41,6 +41,8 @@ safeguard_pack_events_evaluate (SafeguardResult *result, const GPtrArray *events
  * NULL. */
 gboolean
 safeguard_pack_events_include (SafeguardResult *result, SafeguardEvent *event, const char **duty);
+/* Adds a notice for each subgroup whose latest answer is that its work plan is not on track. */
+void safeguard_pack_events_check_work_plans (SafeguardPlan *plan);
 
 /* --- priorities */
 

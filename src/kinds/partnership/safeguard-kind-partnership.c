@@ -629,6 +629,7 @@ propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan
   safeguard_post_tests_propose (plan, peek_partnership (result));
   safeguard_duties_propose (plan);
   safeguard_duties_use_new_dates (plan);
+  safeguard_pack_events_check_work_plans (plan);
 }
 
 static void

@@ -2,10 +2,13 @@
 /* The events that packs add to a partnership's record, such as a scorecard figure. */
 #include "safeguard-kind-partnership-private.h"
 
+#include "safeguard-name-key-private.h"
 #include "safeguard-policy-processes-private.h"
 #include "safeguard-typed-entries-private.h"
 
 #define TYPES "safeguard-partnership-events"
+/* A work plan covers a year, so an older report is about an earlier plan. */
+#define WORK_PLAN_DAYS 365
 
 /* The types borrow from layers that the policy keeps. Returns NULL only with an error. */
 static const GPtrArray *
@@ -105,4 +108,40 @@ safeguard_pack_events_include (SafeguardResult *result, SafeguardEvent *event, c
     }
 
   return TRUE;
+}
+
+void
+safeguard_pack_events_check_work_plans (SafeguardPlan *plan)
+{
+  const SafeguardContext *context = &plan->result->context;
+  const SafeguardTypedEvent *type = find_type (context, "subgroup-reported");
+  g_autoptr (GPtrArray) events = safeguard_history_sort_events (context->history);
+  g_autoptr (GHashTable) seen = safeguard_name_table_new (SAFEGUARD_NAME_OF_AGENCY, NULL, NULL);
+
+  for (guint i = events->len; type != NULL && i-- > 0;)
+    {
+      SafeguardEvent *event = events->pdata[i];
+      const char *group = safeguard_event_peek_particular (event, "group");
+      const char *answer = safeguard_event_peek_particular (event, "on-track");
+      SafeguardDayNumber day = safeguard_event_peek_moment (event)->day;
+
+      if (!g_str_equal (safeguard_event_get_event_type (event), type->id) || group == NULL
+          || answer == NULL || day + WORK_PLAN_DAYS < context->at.day)
+        continue;
+
+      gboolean is_latest = g_hash_table_add (seen, (gpointer)group);
+
+      if (!is_latest || !g_strv_contains ((const char *const[]){"false", "no", NULL}, answer))
+        continue;
+
+      const SafeguardNode *field
+          = safeguard_node_get (safeguard_node_get (type->node, "fields"), "group");
+      const char *name = safeguard_node_say (safeguard_node_get (field, "choices"), group);
+      g_autofree char *date = safeguard_day_number_to_text (day);
+      g_autofree char *notice = g_strdup_printf (
+          "%s: the work plan was not on track on %s. Agree what needs to change.",
+          name != NULL ? name : group, date);
+
+      safeguard_summary_add_notice (&plan->answer, notice);
+    }
 }

@@ -76,6 +76,13 @@ add_task (const Question *self, SafeguardEvent *event, SafeguardEvent *next)
   safeguard_plan_add (self->plan, &parts);
 }
 
+static gboolean
+has_list (SafeguardEvent *event, const SafeguardTypedField *field)
+{
+  return field->type == SAFEGUARD_TYPED_CHOICES
+         && safeguard_node_get (safeguard_event_peek_payload (event, NULL), field->id) != NULL;
+}
+
 /* A field with the same id in another act asks the same question, as an assessment does before its
  * reviews. */
 static void
@@ -92,7 +99,7 @@ follow_answers (const Question *self)
       SafeguardEvent *event = events->pdata[i];
       const char *answer = safeguard_event_peek_particular (event, self->field->id);
 
-      if (answer == NULL)
+      if (answer == NULL && !has_list (event, self->field))
         continue;
 
       guint place = task->rises ? find_place (self->field, answer) : 0;

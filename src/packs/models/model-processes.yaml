@@ -963,6 +963,12 @@ governance:
                 female-genital-mutilation: Female genital mutilation
                 radicalisation: Radicalisation
                 going-missing: Going missing
+              follow-up:
+                values: [modern-slavery, forced-marriage, female-genital-mutilation, radicalisation]
+                urgency: today
+                do: >-
+                  Check which extra steps this concern needs. Consider the police and a protection order for female genital mutilation or
+                  forced marriage, the National Referral Mechanism for modern slavery, and Prevent for radicalisation.
             risk:
               name: Level of risk
               type: choice
@@ -1078,7 +1084,10 @@ governance:
           table: New home education arrangements
           report-section: activity
           fields:
-            known-to-social-care: {name: Known to children's social care, type: yes-or-no}
+            known-to-social-care:
+              name: Known to children's social care
+              type: yes-or-no
+              follow-up: {values: ["yes"], do: "Tell the child's social worker, or children's social care, that the child is educated at home."}
           cite: *home-education
         home-education-reviewed:
           name: The arrangement is reviewed
