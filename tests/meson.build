@@ -110,6 +110,7 @@ foreach folder : ['endings', 'walk']
   search_env.append('PYTHONPATH', meson.current_source_dir() / folder)
 endforeach
 subdir('buttons')
+subdir('drift')
 subdir('page')
 if get_option('benchmarks')
   internal_dep = static_internal_dep
