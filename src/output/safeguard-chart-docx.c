@@ -12,8 +12,11 @@
 #define FILL(colour) "<a:solidFill><a:srgbClr val='" colour "'/></a:solidFill>"
 #define OUTLINE(colour) "<a:ln w='9525'>" FILL (colour) "</a:ln>"
 #define AXES "<c:axId val='1001'/><c:axId val='1002'/>"
-#define TEXT_STYLE \
-  "<c:txPr><a:bodyPr/><a:lstStyle/><a:p><a:pPr><a:defRPr sz='900'>" FILL ("000000") \
+#define TEXT_STYLE TEXT_STYLE_WITH ("")
+/* Otherwise LibreOffice breaks a long number across two lines. */
+#define NUMBER_STYLE TEXT_STYLE_WITH (" wrap='none'")
+#define TEXT_STYLE_WITH(attributes) \
+  "<c:txPr><a:bodyPr" attributes "/><a:lstStyle/><a:p><a:pPr><a:defRPr sz='900'>" FILL ("000000") \
   "<a:latin typeface='Arial'/></a:defRPr></a:pPr><a:endParaRPr lang='en-GB'/></a:p></c:txPr>"
 /* clang-format on */
 
@@ -74,7 +77,7 @@ add_appearance (GString *xml, const SafeguardChart *chart, guint series)
   g_string_append_printf (xml,
     "<c:spPr>" FILL ("%s") OUTLINE ("1F3864") "</c:spPr><c:invertIfNegative val='0'/>"
     "<c:dLbls><c:numFmt formatCode='%s' sourceLinked='0'/>"
-    "<c:spPr><a:noFill/><a:ln><a:noFill/></a:ln></c:spPr>" TEXT_STYLE "<c:dLblPos val='outEnd'/>"
+    "<c:spPr><a:noFill/><a:ln><a:noFill/></a:ln></c:spPr>" NUMBER_STYLE "<c:dLblPos val='outEnd'/>"
     "<c:showLegendKey val='0'/><c:showVal val='1'/><c:showCatName val='0'/>"
     "<c:showSerName val='0'/><c:showPercent val='0'/><c:showBubbleSize val='0'/></c:dLbls>",
     safeguard_chart_get_colour (series), get_format_code (chart, has_fractions (chart)));

@@ -10,6 +10,7 @@ import re
 import subprocess
 import tempfile
 import unittest
+import zipfile
 
 COMMAND = os.environ['SAFEGUARD']
 BOOK = 'Date,Payee,Category,Money in,Money out\n'
@@ -82,6 +83,14 @@ class StatesTest(Case):
         for title in ('Contributions by partner', 'Spending by purpose', 'Fund statement', 'How the money was spent'):
             self.assertIn(f'{title} (not checked)', page)
         self.assertEqual(page.count('not been checked against finance'), 2)
+
+    def test_the_word_chart_is_marked_and_keeps_each_amount_on_one_line(self):
+        self.call('report', '--year', '2025-26', '--output', 'draft.docx')
+        with zipfile.ZipFile(self.home / 'draft.docx') as draft:
+            chart, = (draft.read(name).decode() for name in draft.namelist()
+                      if re.fullmatch(r'word/charts/\w+\.xml', name))
+        self.assertIn('(not checked)', chart)
+        self.assertEqual(re.findall(r'<c:dLbls>.*?<a:bodyPr(.*?)/>', chart), [" wrap='none'"])
 
     def test_the_request_has_lines_to_copy_and_none_of_our_figures(self):
         text = self.call('report', '--missing')
