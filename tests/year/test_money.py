@@ -291,7 +291,7 @@ class UncertainTotals(unittest.TestCase):
                          [(total, []) for total in totals])
 
     def test_an_unreadable_amount(self):
-        for cell in ('#REF!', '#N/A', 'tbc', '50%'):
+        for cell in ('#REF!', '#N/A', 'tbc', '50%', '２１７５０'):
             for text in (self.BUDGET.format(f'Staffing,,{cell}'),
                          'Date,Details,Money in,Money out\n01/05/2026,Training,,4000\n02/05/2026,Stamps,,10\n'
                          f'03/05/2026,Paper,,5\n04/05/2026,Pens,,2\n01/06/2026,Staffing,,{cell}\n'):

@@ -79,10 +79,11 @@ safeguard_office_hides_amount (SafeguardOffice *self,
                                           SAFEGUARD_TRAIT_UNREADABLE);
   if (safeguard_office_mentions ("in-kind", text))
     return FALSE;
+  for (const char *c = text; *c != '\0'; c = g_utf8_next_char (c))
+    if (g_unichar_isdigit (g_utf8_get_char (c)) || *c == '?' || *c == '#')
+      return TRUE;
 
-  return strpbrk (text, "0123456789?#") != NULL
-         || (*safeguard_office_key (self, text) != '\0'
-             && !safeguard_office_says ("no-money", text));
+  return *safeguard_office_key (self, text) != '\0' && !safeguard_office_says ("no-money", text);
 }
 
 gboolean
