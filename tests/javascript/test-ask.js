@@ -95,7 +95,7 @@ await test('the yearly report', async () => {
     assertEqual(Object.fromEntries(Object.keys(answer.tables).map(id => [id, JSON.parse(report.make_table(id).to_json())])),
         answer.tables);
     assertEqual(report.tableIds.filter(id => !id.startsWith('public/')),
-        [...Object.keys(answer.tables), 'about', 'contents', 'published', 'withheld', 'questions']);
+        [...Object.keys(answer.tables), 'about', 'contents', 'published', 'withheld', 'questions', 'wanted_totals', 'ignored_lines']);
     assert(report.to_html().includes('2025-26'));
     assertEqual(decode(report.to_docx().slice(0, 2)), 'PK');
     assertEqual(decode(report.to_workbook().slice(0, 2)), 'PK');

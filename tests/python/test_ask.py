@@ -134,7 +134,8 @@ class AskTest(unittest.TestCase):
         self.assertEqual({name: json.loads(report.make_table(name).to_json()) for name in answer['tables']},
                          answer['tables'])
         self.assertEqual([name for name in report.table_ids if not name.startswith('public/')],
-                         [*answer['tables'], 'about', 'contents', 'published', 'withheld', 'questions'])
+                         [*answer['tables'], 'about', 'contents', 'published', 'withheld', 'questions',
+                          'wanted_totals', 'ignored_lines'])
         self.assertEqual([report.make_table(name).id for name in report.table_ids], list(report.table_ids))
         self.assertIn('2025-26', report.to_html())
         self.assertEqual(report.to_workbook()[:2], b'PK')
