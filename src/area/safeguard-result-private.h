@@ -71,6 +71,11 @@ SafeguardResult *safeguard_result_new (const SafeguardKind *kind,
 void safeguard_result_take_part (SafeguardResult *self, gpointer ruling);
 /* The first part of @type, or NULL. Borrowed. */
 gpointer safeguard_result_find_part (SafeguardResult *self, GType type);
+/* The policy of @event's own date, if that allows a type, field or choice of @event that the
+ * result's policy lacks. Otherwise NULL. It is slow, so call it only for an event that was not
+ * understood. (transfer full) */
+SafeguardPolicy *safeguard_result_find_earlier_policy (SafeguardResult *self,
+                                                       SafeguardEvent *event);
 /* Says in the summary and in a finding that @event was not counted, because of @error. Use it where
  * failing would hide the advice about a child. It clears @error. */
 void safeguard_result_skip_event (SafeguardResult *self, SafeguardEvent *event, GError **error);

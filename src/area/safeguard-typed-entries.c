@@ -198,13 +198,15 @@ add_row (SafeguardResult *result, const SafeguardTypedEntries *self, SafeguardEv
       if (put_value (self->table, field, safeguard_event_peek_field (event, field->id)))
         continue;
 
+      g_autoptr (SafeguardPolicy) earlier = safeguard_result_find_earlier_policy (result, event);
       g_autofree char *date = safeguard_moment_to_text (safeguard_event_peek_moment (event));
 
-      safeguard_result_take_warning (
-          result,
-          g_strdup_printf ("The field '%s' of the event '%s' on %s has a value that the rules "
-                           "do not allow. It is left out of totals until you correct it.",
-                           field->id, safeguard_event_get_event_type (event), date));
+      if (earlier == NULL)
+        safeguard_result_take_warning (
+            result,
+            g_strdup_printf ("The field '%s' of the event '%s' on %s has a value that the rules "
+                             "do not allow. It is left out of totals until you correct it.",
+                             field->id, safeguard_event_get_event_type (event), date));
     }
 }
 

@@ -3,6 +3,7 @@
 #include "safeguard-concern-file-private.h"
 #include "safeguard-case-events-private.h"
 #include "safeguard-case-facts-private.h"
+#include "safeguard-concern-events-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-note-review-private.h"
 #include "safeguard-stored-note-private.h"
@@ -161,20 +162,42 @@ set_value (Reader *self, const char *name, const char *value)
   return TRUE;
 }
 
+/* Call this if the current rules lack @fact. The entry then keeps the rules of its own date, if
+ * they have it. */
+static void
+try_earlier_rules (Reader *self, const char *fact)
+{
+  SafeguardConcernEntry *entry = self->entry;
+
+  if (entry->rules != self->file->thresholds)
+    return;
+  if (entry->earlier == NULL)
+    entry->earlier = safeguard_result_find_earlier_policy (self->file->result, entry->entry.event);
+
+  SafeguardThresholds *rules
+      = entry->earlier != NULL ? safeguard_policy_get_thresholds (entry->earlier, NULL) : NULL;
+
+  if (rules != NULL && safeguard_vocabulary_find (rules->vocabulary, fact) != SAFEGUARD_NO_FACT)
+    entry->rules = rules;
+}
+
 /* @value is NULL if it is not text. */
 static void
 leave_out (Reader *self, const char *name, const char *value)
 {
   SafeguardConcernEntry *entry = self->entry;
 
-  /* An earlier council's own fact counts under that council's rules. */
+  try_earlier_rules (self, name);
+  /* A fact of an earlier council or edition counts under its own rules. */
   if (self->rules != self->file->thresholds
       || (entry->rules != self->rules
           && safeguard_vocabulary_find (entry->rules->vocabulary, name) != SAFEGUARD_NO_FACT))
     return;
 
   g_autofree char *field
-      = safeguard_facts_warn_of_unread (self->file->result, entry->entry.event, name);
+      = entry->earlier != NULL && g_str_equal (name, "indicators")
+            ? g_strdup ("'indicators'")
+            : safeguard_facts_warn_of_unread (self->file->result, entry->entry.event, name);
 
   /* It may be a sign of harm under a name that these rules do not know. */
   if (entry->not_understood == NULL && (value == NULL || safeguard_word_to_answer (value) != 0))
@@ -253,6 +276,9 @@ read_named_event (Reader *self, const char *type)
   int fact = rule != NULL ? safeguard_vocabulary_find (vocabulary, type)
                           : safeguard_vocabulary_understand (vocabulary, type);
 
+  if (rule == NULL && !safeguard_is_case_event (type)
+      && !safeguard_concern_check_type (self->rules, type, NULL))
+    try_earlier_rules (self, type);
   SAFEGUARD_CASEWORK_FOREACH (name, safeguard_casework_rule_get (rule, "reports"))
     safeguard_concern_set_truth (get_facts (self),
                                  safeguard_vocabulary_find (vocabulary, name->text),

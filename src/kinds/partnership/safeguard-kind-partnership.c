@@ -689,6 +689,7 @@ add_tables (const SafeguardContext *context, SafeguardResult *result, GPtrArray 
 const SafeguardKind safeguard_kind_partnership = {
     .name = "partnership",
     .max_events = SAFEGUARD_CASE_MAX_EVENTS,
+    .takes_earlier_rules = TRUE,
     .describe = describe,
     .add_types = add_types,
     .evaluate = evaluate,
