@@ -77,6 +77,16 @@ class Terminal(CommandTest):
         self.assertRegex(last, r'^  and \d+ more lines \(see --explain\)$')
         self.assertEqual(self.at_terminal(80, arguments, is_piped=True, height=24), self.text(*arguments))
 
+    def test_the_heading_of_the_questions_is_cut_with_the_first_question(self):
+        self.text('new', 'concern', 'c2.json', '--area', 'stockport')
+        self.text('add', 'c2.json', 'facts', 'at=2026-12-01', 'record-keeper=teacher', 'abuse=yes')
+        has_questions = set()
+        for width in (68, 100):
+            shown = self.at_terminal(width, ('show', 'c2.json'), height=24)
+            self.assertEqual('What could change' in shown, '\n  ? ' in shown, width)
+            has_questions.add('\n  ? ' in shown)
+        self.assertEqual(has_questions, {False, True})
+
     def test_danger_that_scrolls_away_is_repeated(self):
         self.text('add', 'c1.json', 'facts', 'immediate-danger=yes')
         self.file('cases.jsonl', '{"present": ["neglect"]}\n' * 30 + '{"present": ["immediate-danger"]}\n')
