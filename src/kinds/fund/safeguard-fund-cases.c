@@ -80,7 +80,7 @@ add_item (const Case *self,
                              (const char *const[]){"{case}", self->title, NULL}, parts);
 }
 
-/* Returns whether every test is answered. */
+/* Warns of each failed test until the case is decided. Returns whether every test is answered. */
 static gboolean
 add_tests (const Case *self, SafeguardEvent *passed)
 {
@@ -89,13 +89,22 @@ add_tests (const Case *self, SafeguardEvent *passed)
   g_autofree char *all
       = safeguard_plan_word_step (self->plan, safeguard_fund_type_text (SAFEGUARD_FUND_TESTED),
                                   "do-all", (const char *const[]){"{case}", self->title, NULL});
+  gboolean awaits_decision = passed == NULL && self->spending->refused.day == 0;
   gboolean is_complete = TRUE;
 
   for (guint i = 0; list != NULL && i < list->tests->len; i++)
     {
       const SafeguardChecklistTest *test = list->tests->pdata[i];
       SafeguardEvent *done = find_event (self, SAFEGUARD_FUND_TESTED, test->id, NULL);
+      const char *answer = done != NULL ? safeguard_event_peek_particular (done, "answer") : NULL;
+      g_autofree char *warning
+          = awaits_decision && g_strcmp0 (answer, "no") == 0
+                ? g_strdup_printf ("Before deciding on %s, note that it failed this test: %s",
+                                   self->title, test->ask != NULL ? test->ask : test->id)
+                : NULL;
 
+      if (warning != NULL)
+        safeguard_summary_add_notice (&self->plan->answer, warning);
       is_complete &= done != NULL;
       add_item (self, SAFEGUARD_FUND_TESTED, done, passed,
                 (SafeguardItemParts){.name = test->ask != NULL ? test->ask : test->id,
