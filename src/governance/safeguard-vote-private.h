@@ -11,6 +11,7 @@ typedef struct
   int place;                 /* among the voters of the decision; -1: it has no vote */
   SafeguardBallot ballot;    /* 0: none recorded */
   gboolean conflict;
+  gboolean has_interest;     /* declared at its meeting. Unlike a conflict, it changes no count */
   gboolean is_not_attending; /* its meeting's attendance is recorded, and does not include it */
 } SafeguardVoterEntry;
 

@@ -127,7 +127,7 @@ add_entry (SafeguardVoteRuling *self, const SafeguardVoterEntry *entry, GPtrArra
                                                                             : "vote-without-right",
                          observer ? entry->seat->citations : self->vote->rule->citations, NULL,
                          "who", who, "decision", decision, "voters", voters, NULL));
-  if (entry->conflict)
+  if (entry->conflict || (entry->has_interest && has_vote && voted))
     g_ptr_array_add (
         out, safeguard_finding_new (has_vote && voted ? "conflict-and-voted" : "conflict-declared",
                                     NULL, NULL, "who", who, "decision", decision, NULL));

@@ -22,7 +22,8 @@ typedef struct
   gboolean has_attendance;
   const GPtrArray *events; /* in order */
   GHashTable *done;
-  GHashTable *interests; /* from an agenda item to the set of agencies that stood aside for it */
+  GHashTable *interests; /* from an agenda item to each agency that declared one, and whether it
+                            stood aside */
   GHashTable *items;     /* from an agenda item that has a time to its SafeguardSpells */
   GHashTable *motions;
   GPtrArray *votes;
@@ -119,8 +120,7 @@ index_interests (Reader *self)
     {
       SafeguardEvent *event = self->events->pdata[i];
 
-      if (safeguard_meeting_event_get_type_of (event) != SAFEGUARD_MEETING_INTEREST
-          || g_strcmp0 (safeguard_event_peek_particular (event, "stood-aside"), "true") != 0)
+      if (safeguard_meeting_event_get_type_of (event) != SAFEGUARD_MEETING_INTEREST)
         continue;
 
       const char *item = safeguard_event_peek_particular (event, "item");
@@ -131,7 +131,13 @@ index_interests (Reader *self)
       if (!g_hash_table_contains (self->interests, item))
         g_hash_table_insert (self->interests, (char *)item,
                              g_hash_table_new (g_str_hash, g_str_equal));
-      g_hash_table_add (g_hash_table_lookup (self->interests, item), (char *)agency);
+
+      GHashTable *agencies = g_hash_table_lookup (self->interests, item);
+      gboolean stood_aside
+          = g_strcmp0 (safeguard_event_peek_particular (event, "stood-aside"), "true") == 0;
+
+      if (stood_aside || !g_hash_table_contains (agencies, agency))
+        g_hash_table_insert (agencies, (char *)agency, GINT_TO_POINTER (stood_aside));
     }
 }
 
@@ -142,9 +148,15 @@ add_interests (const Reader *self, SafeguardVote *vote, SafeguardEvent *event, G
   GHashTable *agencies = item != NULL ? g_hash_table_lookup (self->interests, item) : NULL;
 
   for (char **voter = vote->rule->voters; agencies != NULL && *voter != NULL; voter++)
-    if (g_hash_table_contains (agencies, *voter)
+    if (g_hash_table_lookup (agencies, *voter)
         && !safeguard_vote_declare_conflict (vote, *voter, error))
       return FALSE;
+  for (guint i = 0; agencies != NULL && i < vote->entries->len; i++)
+    {
+      SafeguardVoterEntry *entry = vote->entries->pdata[i];
+
+      entry->has_interest = g_hash_table_contains (agencies, entry->voter);
+    }
 
   return TRUE;
 }
