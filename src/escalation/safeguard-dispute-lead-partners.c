@@ -25,7 +25,8 @@ has_named_leads (const SafeguardProceedingRuling *ruling, const SafeguardVisit *
   const char *to
       = visit->event != NULL ? safeguard_event_peek_particular (visit->event, "to") : NULL;
 
-  return to != NULL && safeguard_procedure_lacks_named_leads (ruling->procedure, to);
+  return to != NULL && !safeguard_procedure_is_split_stage (ruling->procedure, (int)visit->stage)
+         && safeguard_procedure_lacks_named_leads (ruling->procedure, to);
 }
 
 void

@@ -7,6 +7,7 @@
 
 #include "safeguard-stage-event-private.h"
 #include "safeguard-table-names-private.h"
+#include "safeguard-stage-words-private.h"
 
 static const SafeguardStageRule *
 stage_at (const SafeguardProcedure *self, guint n)
@@ -57,7 +58,7 @@ check_reached (const SafeguardProcedure *self, SafeguardIssueLog *log)
           reached[i] = changed = TRUE;
     }
   for (guint i = 0; i < self->stages->len; i++)
-    if (!reached[i])
+    if (!reached[i] && !safeguard_procedure_is_split_stage (self, (int)i))
       safeguard_node_complain (stage_at (self, i)->node, log, SAFEGUARD_ERROR_UNREACHABLE_STAGE,
                                NULL, "no stage or act leads to the stage '%s'",
                                stage_at (self, i)->id);

@@ -10,6 +10,15 @@
 /* Their stage in arrangements from before 2023, which name each post. */
 #define CHIEF_OFFICERS "chief-officers"
 
+gboolean
+safeguard_procedure_is_split_stage (const SafeguardProcedure *procedure, int stage)
+{
+  const SafeguardStageRule *rule
+      = stage > 0 ? safeguard_procedure_get_stage (procedure, (guint)stage) : NULL;
+
+  return rule != NULL && rule->when != NULL && g_str_equal (rule->id, "model-lead-partners");
+}
+
 int
 safeguard_procedure_find_lead_partners (const SafeguardProcedure *procedure)
 {
@@ -18,7 +27,8 @@ safeguard_procedure_find_lead_partners (const SafeguardProcedure *procedure)
       const GArray *holders = safeguard_procedure_get_stage (procedure, i)->holders;
 
       for (guint j = 0; j < holders->len; j++)
-        if (g_strcmp0 (g_array_index (holders, SafeguardHolderTerm, j).id, LEAD_PARTNERS) == 0)
+        if (g_strcmp0 (g_array_index (holders, SafeguardHolderTerm, j).id, LEAD_PARTNERS) == 0
+            && !safeguard_procedure_is_split_stage (procedure, (int)i))
           return (int)i;
     }
 
@@ -28,8 +38,10 @@ safeguard_procedure_find_lead_partners (const SafeguardProcedure *procedure)
 gboolean
 safeguard_procedure_lacks_named_leads (const SafeguardProcedure *procedure, const char *name)
 {
+  int named = safeguard_procedure_find_stage (procedure, name, NULL);
+
   if (strlen (name) > SAFEGUARD_WORDS_MAX_NAME_LENGTH
-      || safeguard_procedure_find_stage (procedure, name, NULL) != SAFEGUARD_NO_STAGE
+      || (named != SAFEGUARD_NO_STAGE && !safeguard_procedure_is_split_stage (procedure, named))
       || safeguard_procedure_find_lead_partners (procedure) != SAFEGUARD_NO_STAGE)
     return FALSE;
 

@@ -323,10 +323,21 @@ escalation:
           do: make a decision, and record any learning
           holder: delegated-safeguarding-partners
           final: true
+          leads-to: [model-lead-partners]
           clocks: [model-stage-4]
           cite: *escalation
+        # Basis: national. Delegates take what they cannot settle to the lead partners.
+        - id: model-lead-partners
+          name: The lead safeguarding partners
+          do: make a joint decision
+          holder: lead-safeguarding-partners
+          when: partners-split
+          final: true
+          clocks: [model-partners-stage-3]
+          cite: *escalation
       acts:
-        decided: {name: The disagreement is decided, stage: model-delegated-partners, closes: decided, cite: *escalation}
+        decided: {name: The disagreement is decided, stage: [model-delegated-partners, model-lead-partners], closes: decided,
+                  cite: *escalation}
       cite: *escalation
     # Basis: common. Stockport 2019, Cheshire West and Salford all start with those who disagree and end with the
     # chief officers or executive. Stockport and Salford also offer independent help.
