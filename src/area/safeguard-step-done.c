@@ -155,6 +155,12 @@ add_open_steps (const SafeguardPlan *plan, const char *notice)
   return g_string_free (text, FALSE);
 }
 
+static gboolean
+has_ended_item (gconstpointer item, gconstpointer id)
+{
+  return g_strcmp0 (safeguard_checklist_item_peek_parts ((gpointer)item)->ended_by, id) == 0;
+}
+
 static void
 warn_of_unused (SafeguardPlan *plan, GHashTable *unused)
 {
@@ -164,7 +170,9 @@ warn_of_unused (SafeguardPlan *plan, GHashTable *unused)
     {
       g_autofree char *id = find_item_id (plan->result, events->pdata[i]);
 
-      if (id != NULL && !g_hash_table_contains (unused, id))
+      if ((id != NULL && !g_hash_table_contains (unused, id))
+          || g_ptr_array_find_with_equal_func (
+              plan->items, safeguard_event_get_id (events->pdata[i]), has_ended_item, NULL))
         continue;
 
       g_autofree char *notice = say_unused (events->pdata[i]);

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Entries that come late: under rules that have ended, or after closure."""
+"""Entries that come late: under rules that have ended, after closure, or in reply to the national panel."""
 import csv
 import os
 import pathlib
@@ -49,6 +49,8 @@ def incident(*events):
 
 
 SENT = 'rapid-review-convened 01-20', 'no-review-decided 01-20', 'rapid-review-sent 01-22'
+ASKED = *SENT, 'panel-answered 02-10 outcome=more-information'
+MORE = 'more-information-sent'
 
 
 class Backdated(unittest.TestCase):
@@ -115,7 +117,60 @@ class Backdated(unittest.TestCase):
             self.assertNotIn('orrect the entry', said(record))
 
 
+class NationalPanel(unittest.TestCase):
+    def test_a_step_needs_no_suffix(self):
+        for events, step in ((*SENT, 'local-review-decided 02-10'), 'tell-panel'), (ASKED, MORE):
+            record = incident(*events, f'step-done 02-11 step={step}')
+            self.assertEqual(states(record, step), ['done'])
+            self.assertNotIn('no effect', said(record))
+
+    def test_it_never_clears_a_later_step(self):
+        tick = 'step-done 02-11 step=tell-panel'
+        changes = *SENT, 'local-review-decided 02-10', tick, 'no-review-decided 02-11'
+        self.assertEqual(states(incident(*changes), 'tell-panel'), ['done', 'due'])
+        self.assertEqual(states(incident(*changes, tick), 'tell-panel'), ['done', 'done'])
+        early = incident(*SENT, tick, 'local-review-decided 02-10')
+        self.assertEqual(states(early, 'tell-panel'), ['due'])
+        self.assertIn('no effect', said(early))
+
+    def test_more_information_takes_a_date_that_a_later_request_does_not_inherit(self):
+        def list_open(record):
+            return [(item.state, item.due) for item in record.evaluate().checklist
+                    if item.id.startswith(MORE) and item.state in ('due', 'overdue')]
+
+        moved = f'redated 02-11 step={MORE} reason=Agreed due=2025-03-'
+        self.assertEqual(list_open(incident(*ASKED, moved + '28')), [('due', date(2025, 3, 28))])
+        self.assertNotIn('no effect', said(incident(*ASKED, moved + '28')))
+        self.assertEqual(list_open(incident(*ASKED, moved + '10')), [('overdue', date(2025, 3, 10))])
+        self.assertEqual(list_open(incident(*ASKED, moved + '28', 'panel-answered 03-03 outcome=more-information')),
+                         [('due', None)])
+        self.assertNotIn('no effect', said(incident(*ASKED, moved + '28', f'step-done 03-03 step={MORE}')))
+
+    def test_the_notice_mentions_the_panel_unless_someone_is_named(self):
+        for events, step in (ASKED, MORE), ((), 'rapid-review-sent'):
+            moved = f'redated 02-11 step={step} reason=Agreed due=2025-03-28'
+            self.assertIn('by=panel', said(incident(*events, moved)))
+            self.assertNotIn('by=panel', said(incident(*events, moved + ' by=panel')))
+
+    def test_no_other_step_moves(self):
+        record = incident(*SENT, 'local-review-decided 02-10', 'redated 02-11 step=tell-panel reason=A due=2025-03-28')
+        self.assertIn('no effect', said(record))
+
+
 class Endings(unittest.TestCase):
+    def test_signing_off_ends_setting_up(self):
+        decided = 'rapid-review-convened 01-20', 'local-review-decided 01-20', 'rapid-review-sent 01-22'
+        for day, state in ('03-20', 'not-recorded'), ('01-15', 'due'):
+            record = incident(*decided, f'local-review-signed-off {day}')
+            for step in 'local-review-commissioned', 'reviewer-checked':
+                self.assertEqual(states(record, step), [state])
+
+    def test_signing_off_does_not_suggest_closing_before_publication(self):
+        record = incident('rapid-review-convened 01-20', 'local-review-decided 01-20', 'rapid-review-sent 01-22',
+                          'panel-answered 02-10 outcome=agrees', 'step-done 02-11 step=local-review-announced',
+                          'local-review-signed-off 03-20')
+        self.assertEqual((states(record, 'review-written'), states(record, 'review-closed')), (['due'], ['later']))
+
     def test_a_closed_incident_cites_the_act_that_closed_it(self):
         ruled_out = 'facts 01-15 abuse-or-neglect-known-or-suspected=no', 'criteria-not-met 01-16 reason=Medical'
         for events in ruled_out, (*SENT, 'panel-answered 02-10 outcome=agrees'):

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The date that people have agreed for sending the rapid review. */
+/* The date that people have agreed for sending the national panel the rapid review, or more
+ * information. */
 #include "safeguard-incident-plan-private.h"
 
 #include "safeguard-organisation-private.h"
@@ -20,6 +21,8 @@ safeguard_incident_describe_new_date (SafeguardFields *fields)
 
   step->type = SAFEGUARD_FIELD_CHOICE;
   safeguard_field_add_choice (step, sending.id, "Sending the rapid review");
+  safeguard_field_add_choice (step, SAFEGUARD_STEP_INFORMATION,
+                              "Sending the national panel more information");
 }
 
 static gboolean
@@ -38,14 +41,40 @@ has_open_risk (const SafeguardIncidentPlan *self)
          || safeguard_incident_ruling_get_danger (self->incident) == SAFEGUARD_TRUTH_PRESENT;
 }
 
-SafeguardNewDate *
-safeguard_incident_find_new_date (const SafeguardIncidentPlan *self)
+/* Each request for more information has its own step, which inherits no date. */
+static SafeguardMovableStep
+make_step (const SafeguardIncidentPlan *self, const SafeguardItemParts *item)
 {
-  SafeguardChecklistItem *item = safeguard_incident_find_item (self, sending.id);
+  SafeguardMovableStep step = {item->id, .ended = item->done};
 
-  return item != NULL && safeguard_item_parts_is_open (PARTS (item))
-             ? safeguard_new_date_find (self->result, &sending, PARTS (item), has_open_risk (self))
-             : NULL;
+  /* Once the step has an agreed date, only its id names the request. */
+  if (g_strcmp0 (item->rule, SAFEGUARD_STEP_INFORMATION) == 0 && strchr (item->id, '@') != NULL)
+    {
+      step.alias = SAFEGUARD_STEP_INFORMATION;
+      step.began_by
+          = safeguard_history_find (self->result->context.history, strchr (item->id, '@') + 1);
+    }
+
+  return step;
+}
+
+SafeguardNewDate *
+safeguard_incident_find_new_date (const SafeguardIncidentPlan *self, const char *rule)
+{
+  for (guint i = 0; i < self->plan->items->len; i++)
+    {
+      const SafeguardItemParts *item = PARTS (self->plan->items->pdata[i]);
+
+      if (!safeguard_item_parts_is_open (item)
+          || !g_str_equal (safeguard_incident_parts_get_rule (item), rule))
+        continue;
+
+      SafeguardMovableStep step = make_step (self, item);
+
+      return safeguard_new_date_find (self->result, &step, item, has_open_risk (self));
+    }
+
+  return NULL;
 }
 
 gboolean
@@ -88,13 +117,26 @@ word_extension (const SafeguardIncidentPlan *self, SafeguardChecklistItem *item)
 void
 safeguard_incident_summarise_new_date (const SafeguardIncidentPlan *self)
 {
-  SafeguardChecklistItem *item = safeguard_incident_find_item (self, sending.id);
-  SafeguardMovableStep step = sending;
+  g_autoptr (GArray) steps = g_array_new (FALSE, FALSE, sizeof (SafeguardMovableStep));
 
-  step.ended = item != NULL ? PARTS (item)->done : 0;
-  if (item != NULL && PARTS (item)->is_postponed
-      && safeguard_incident_has_extension (self, PARTS (item)))
-    word_extension (self, item);
-  safeguard_new_date_summarise (self->new_date, self->plan, item);
-  safeguard_new_dates_warn (self->plan, &step, self->new_date != NULL || step.ended != 0 ? 1 : 0);
+  for (guint i = 0; i < self->plan->items->len; i++)
+    {
+      SafeguardChecklistItem *item = self->plan->items->pdata[i];
+      gboolean is_review = g_str_equal (PARTS (item)->id, sending.id);
+      gboolean is_information
+          = g_str_equal (safeguard_incident_item_get_rule (item), SAFEGUARD_STEP_INFORMATION);
+
+      if (is_review && PARTS (item)->is_postponed
+          && safeguard_incident_has_extension (self, PARTS (item)))
+        word_extension (self, item);
+      if (is_review || (is_information && safeguard_item_parts_is_open (PARTS (item))))
+        safeguard_new_date_summarise (is_review ? self->new_date : self->information_date,
+                                      self->plan, item);
+
+      SafeguardMovableStep step = make_step (self, PARTS (item));
+
+      if (is_information || (is_review && (self->new_date != NULL || step.ended != 0)))
+        g_array_append_val (steps, step);
+    }
+  safeguard_new_dates_warn (self->plan, (SafeguardMovableStep *)(gpointer)steps->data, steps->len);
 }
