@@ -62,7 +62,7 @@ class Meeting(unittest.TestCase):
             record.add('vote', id='v1', at='2026-11-10', decision='notify-serious-incident', **ballots)
             self.assertEqual(items(record, '2026-11-17')[step].urgency, 'today')
             later = record.evaluate('2026-11-18')
-            self.assertEqual((steps(record, '2026-11-18'), later.summary.urgency, len(later.due)), ([step], 'by', 0))
+            self.assertEqual((steps(record, '2026-11-18'), later.summary.urgency, len(later.due)), ([step], 'today', 0))
 
     def test_the_vote_request_and_the_minutes_follow_the_checklist(self):
         def views():

@@ -119,6 +119,10 @@ read_item (SafeguardChecklistItem *item)
   json_object_set_int_member (
       object, "citations",
       g_list_model_get_n_items (safeguard_checklist_item_get_citations (item)));
+  json_object_set_member (object, "fields",
+                          json_gvariant_serialize (safeguard_checklist_item_get_fields (item)));
+  json_object_set_int_member (
+      object, "outcomes", g_list_model_get_n_items (safeguard_checklist_item_get_outcomes (item)));
 
   return object;
 }

@@ -15,7 +15,7 @@ async function read(path) {
 function describe(item) {
   const members = Object.entries(JSON.parse(JSON.stringify(item)))
     .map(([name, value]) => [name.replace(/[A-Z]/g, letter => `_${letter.toLowerCase()}`), value]);
-  return {...Object.fromEntries(members), citations: item.citations.length};
+  return {...Object.fromEntries(members), citations: item.citations.length, outcomes: item.outcomes.length};
 }
 
 function run(record, step) {
