@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Finds the tasks that have waited so long that a manager should know. Only the oldest open task of
- * each step is checked. */
+/* Finds the tasks that have waited so long that a manager should know. Only one open task of each
+ * step is checked. */
 #include "safeguard-casework-private.h"
+
+/* This keeps the time for each entry constant, however many tasks a step has. */
+#define MAX_COMPARED 8
 
 /* A step's own wait counts from its suggested date, if it can have one. Any other task has the wait
  * of the step `other`, unless it is chased already. */
@@ -74,10 +77,38 @@ count_wait (const SafeguardCasework *self,
   return last != 0 ? last + 1 : 0;
 }
 
+/* The oldest task, unless a later one has a different wait that ends sooner. May be NULL. */
+static SafeguardCaseTask *
+find_checked (const SafeguardCasework *self, const SafeguardCaseQueue *queue)
+{
+  const GList *link = queue->tasks.head;
+  SafeguardCaseTask *found = link != NULL ? link->data : NULL;
+
+  if (found == NULL || link->next == NULL || has_deadline (found) || !can_drift (self, found))
+    return found;
+
+  const char *limit = find_limit (self, found);
+
+  for (guint n = 1; !found->is_drifting && n < MAX_COMPARED && (link = link->next) != NULL; n++)
+    {
+      SafeguardCaseTask *task = link->data;
+      const char *own = find_limit (self, task);
+      SafeguardDayNumber day = own != limit ? count_wait (self, task, 0) : 0;
+
+      if (day != 0 && can_drift (self, task)
+          && (limit == NULL || day < count_wait (self, found, 0)))
+        {
+          found = task;
+          limit = own;
+        }
+    }
+  return found;
+}
+
 SafeguardDayNumber
 safeguard_casework_find_drift_day (const SafeguardCasework *self, const SafeguardCaseTask *task)
 {
-  if (!can_drift (self, task))
+  if (task->ended_by != NULL || task != find_checked (self, task->queue) || !can_drift (self, task))
     return 0;
   if (!has_deadline (task))
     return count_wait (self, task, 0);
@@ -106,14 +137,6 @@ find_past_drift_day (const SafeguardCasework *self, SafeguardCaseTask *task)
   return task->deadline != 0 ? find_past_drift_day (self, task) : 0;
 }
 
-static SafeguardCaseTask *
-peek_oldest (const SafeguardCasework *self, guint queue)
-{
-  const GList *link = ((const SafeguardCaseQueue *)self->queues->pdata[queue])->tasks.head;
-
-  return link != NULL ? link->data : NULL;
-}
-
 const SafeguardCaseTask *
 safeguard_casework_mark_drift (SafeguardCasework *self)
 {
@@ -122,7 +145,7 @@ safeguard_casework_mark_drift (SafeguardCasework *self)
 
   for (guint i = 0; i < self->queues->len; i++)
     {
-      SafeguardCaseTask *task = peek_oldest (self, i);
+      SafeguardCaseTask *task = find_checked (self, self->queues->pdata[i]);
       SafeguardDayNumber day
           = task != NULL && !task->is_drifting ? find_past_drift_day (self, task) : 0;
 
@@ -142,8 +165,13 @@ SafeguardCaseTask *
 safeguard_casework_find_drifting (const SafeguardCasework *self)
 {
   for (guint i = 0; i < self->queues->len; i++)
-    if (peek_oldest (self, i) != NULL && peek_oldest (self, i)->is_drifting)
-      return peek_oldest (self, i);
+    {
+      const GList *link = ((const SafeguardCaseQueue *)self->queues->pdata[i])->tasks.head;
+
+      for (guint n = 0; link != NULL && n < MAX_COMPARED; link = link->next, n++)
+        if (((SafeguardCaseTask *)link->data)->is_drifting)
+          return link->data;
+    }
   return NULL;
 }
 

@@ -110,6 +110,16 @@ class Delays(unittest.TestCase):
                 self.assertEqual((play(f'{moves}; wait {days}').result.next_change.date()
                                   - play(f'{moves}; wait {days}').result.at.date()).days, 1)
 
+    def test_an_older_referral_with_a_longer_wait_or_none_hides_nothing(self):
+        for older in (f'{SCHOOL} disabled; wait 7', f'{SCHOOL} {WELFARE}; saved-in-a-file; wait 7',
+                      f'{SCHOOL}; wait 98; facts {WELFARE} at=2025-03-03'):
+            moves = f'{older}; facts {WELFARE}'
+            self.assertEqual([is_delayed(f'{moves}; wait {n}') for n in (14, 15)], [False, True], older)
+            result = play(f'{moves}; wait 14').result
+            self.assertEqual((result.next_change.date() - result.at.date()).days, 1)
+            self.assertFalse(is_delayed(f'{moves}; wait 15; tick {DELAY}; wait 1'), older)
+            self.assertFalse(is_delayed(f'{moves}; wait 15; referral-sent'), older)
+
     def test_some_work_never_goes_to_a_manager(self):
         for moves in (f'facts record-keeper=parent age=9 {WELFARE}', f'facts reporter=public age=9 {WELFARE}',
                       f'{SCHOOL} additional-need', f'{SCHOOL} {WELFARE}; referral-sent; no-further-action',

@@ -44,9 +44,7 @@ safeguard_concern_add_times (SafeguardResult *result, GArray *times)
       if (task->ended_by == NULL && task->clock != NULL && task->clock->dates.due.day != 0)
         add_task_times (task, times);
 
-      SafeguardDayNumber drifts = task->queue->tasks.head == &task->link
-                                      ? safeguard_casework_find_drift_day (casework, task)
-                                      : 0;
+      SafeguardDayNumber drifts = safeguard_casework_find_drift_day (casework, task);
 
       if (drifts > casework->at.day)
         add_day (times, drifts);
