@@ -64,6 +64,9 @@ class FactsAboutADeath(unittest.TestCase):
                         'child-death-known; facts death-in-custody', 'facts death-in-custody=no'):
             self.assertNotIn(self.ASK, list_steps(f'{ON_PLAN}; {entries}') or {self.ASK})
 
+    def test_it_is_asked_if_the_answer_is_not_known(self):
+        self.assertIn(self.ASK, list_steps(f'{ON_PLAN}; facts death-in-custody child-died=unknown'))
+
     def test_an_earlier_no_or_a_closure_does_not_hide_it(self):
         for before in f'{ON_PLAN}; facts child-died=no; wait 9', f'{COUNCIL}; case-closed':
             self.assertIn(self.ASK, list_steps(f'{before}; facts death-external-cause'))
