@@ -36,6 +36,17 @@ class JourneyTest(unittest.TestCase):
         self.assertEqual(self.journey.get_id(), 'c-1')
         self.assertIn('core-group-held', self.journeys.get_events())
 
+    def test_seeing_the_child_is_not_a_visit_to_hospital(self):
+        def follow(events):
+            journey = Safeguard.Journey(self.journeys, 'c-2', events=events)
+            return self.journeys.follow_at(journey, '2026-01-05T17:00').summary
+
+        for name, is_in_danger in ('child-seen', True), ('seen-at-hospital', False):
+            self.assertEqual(follow({'overdose': '2026-01-05T09:00', name: '2026-01-05T10:00'}).danger, is_in_danger)
+        overdue = {'referral-received': '2025-10-01', 'referral-decided': '2025-10-01'}
+        self.assertRegex(follow(overdue).headline, '^See the child')
+        self.assertRegex(follow({**overdue, 'child-seen': '2026-01-02'}).headline, '^Complete the assessment')
+
     def test_a_refused_referral_is_never_offered_the_event_for_acceptance(self):
         for name in 'referral-declined', 'referral-refused', 'camhs-referral-declined':
             with self.assertRaises(GLib.Error) as caught:

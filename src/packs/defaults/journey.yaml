@@ -58,6 +58,7 @@ events:
     name: Return home interview
     also: [rhi, rhi-completed, return-interview, independent-return-interview]
   seen-by-childrens-doctor: {is: other, name: Seen by a paediatrician, also: [seen-by-a-children's-doctor]}
+  child-seen: {is: other, name: Child seen, also: [seen-child]}  # This does not end danger, as `seen-at-hospital` does.
   self-harm: {is: sign-of-harm, name: Self-harm}
   suicidal: {is: sign-of-harm, name: Talk of suicide, also: [talk-of-suicide]}
   unexplained-injury: {is: sign-of-harm, name: An unexplained injury, also: [bruise]}
