@@ -111,6 +111,7 @@ foreach folder : ['endings', 'walk']
 endforeach
 subdir('buttons')
 subdir('drift')
+subdir('ignored')
 subdir('page')
 if get_option('benchmarks')
   internal_dep = static_internal_dep
