@@ -14,6 +14,7 @@
 
 /* The stage that ends a process that is only partly included. */
 #define LATER_STAGES "later-stages"
+#define MODEL_PROCESS "escalation.ladders.between-practitioners"
 #define AT_RISK "model-child-at-risk"
 
 typedef struct
@@ -130,13 +131,14 @@ is_valid_id (const SafeguardNode *like, const char *text)
   return safeguard_node_as_id (&node, unheard) != NULL;
 }
 
-/* The model's stage at @position, or its last. */
+/* The model's stage at @position, or its last. A stage with a condition has no local equivalent. */
 static const SafeguardNode *
 find_model_stage (Process *process, guint position)
 {
   const SafeguardNode *stage = safeguard_node_get (process->ladder, "stages")->first;
 
-  for (; position > 0 && stage->next != NULL; position--)
+  for (; position > 0 && stage->next != NULL && safeguard_node_get (stage->next, "when") == NULL;
+       position--)
     stage = stage->next;
 
   return stage;
@@ -444,12 +446,33 @@ fit_elsewhere (SafeguardModelFit *self)
     }
 }
 
+/* National rules from before 2023 have no lead partners. The other stages still work without them.
+ */
+static void
+fit_split_stage (SafeguardModelFit *self)
+{
+  for (guint i = 0; i < safeguard_layers_get_n_packs (self->layers); i++)
+    if (safeguard_pack_find (safeguard_layers_get_pack (self->layers, i),
+                             "actors.lead-safeguarding-partners")
+        != NULL)
+      return;
+
+  const SafeguardNode *decided_at
+      = safeguard_model_find (self, MODEL_PROCESS ".acts.decided.stage");
+
+  if (decided_at != NULL && decided_at->first != NULL && decided_at->first->next != NULL)
+    safeguard_amendment_drop (self->model, (SafeguardNode *)decided_at->first->next);
+  safeguard_model_drop (self, MODEL_PROCESS ".stages.model-delegated-partners.leads-to");
+  safeguard_model_drop (self, MODEL_PROCESS ".stages.model-lead-partners");
+}
+
 void
 safeguard_model_fit_escalation (SafeguardModelFit *self)
 {
   const SafeguardNode *ladders = safeguard_model_find (self, "escalation.ladders");
 
   fit_elsewhere (self);
+  fit_split_stage (self);
   /* A dropped node still leads to the next. */
   if (ladders != NULL)
     SAFEGUARD_NODE_FOREACH (ladder, ladders)
