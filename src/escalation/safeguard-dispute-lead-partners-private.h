@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Warns that an escalation to the lead safeguarding partners was read as another stage. */
+/* Notices for a process that does not lead to the lead safeguarding partners as a user expects. */
 #pragma once
 
 #include "safeguard-escalation-private.h"

@@ -29,9 +29,35 @@ has_named_leads (const SafeguardProceedingRuling *ruling, const SafeguardVisit *
          && safeguard_procedure_lacks_named_leads (ruling->procedure, to);
 }
 
-void
-safeguard_dispute_ruling_explain_lead_partners (SafeguardDisputeRuling *self,
-                                                SafeguardSummaryParts *out)
+/* The model's stages go on to the lead partners after a split. An area's own stages may not. */
+static void
+explain_split (const SafeguardProceedingRuling *ruling, SafeguardSummaryParts *out)
+{
+  const SafeguardProcedure *procedure = ruling->procedure;
+  int split = safeguard_procedure_find_act (procedure, "partners-split", NULL);
+  int last = (int)safeguard_procedure_get_n_stages (procedure) - 1;
+
+  if (split < 0 || ruling->progress->counts[split] == 0
+      || safeguard_procedure_is_split_stage (procedure, last))
+    return;
+
+  int leads = safeguard_procedure_find_lead_partners (procedure);
+  g_autofree char *notice = NULL;
+
+  if (leads == SAFEGUARD_NO_STAGE)
+    notice
+        = g_strdup ("The safeguarding partners disagree among themselves, and this process has no "
+                    "stage for that. Ask the business unit who should decide.");
+  else if (ruling->progress->stage < leads)
+    notice = g_strdup_printf (
+        "The safeguarding partners disagree among themselves, so this can be escalated to '%s'.",
+        safeguard_procedure_get_stage (procedure, (guint)leads)->name);
+  if (notice != NULL)
+    safeguard_summary_add_notice (out, notice);
+}
+
+static void
+explain_misread_stage (SafeguardDisputeRuling *self, SafeguardSummaryParts *out)
 {
   const SafeguardProceedingRuling *ruling = SAFEGUARD_PROCEEDING_RULING (self);
   const GArray *visits = ruling->progress->visits;
@@ -54,4 +80,12 @@ safeguard_dispute_ruling_explain_lead_partners (SafeguardDisputeRuling *self,
                             "disagreement to '%s'.",
                             kind);
   safeguard_summary_add_notice (out, notice->str);
+}
+
+void
+safeguard_dispute_ruling_explain_lead_partners (SafeguardDisputeRuling *self,
+                                                SafeguardSummaryParts *out)
+{
+  explain_misread_stage (self, out);
+  explain_split (SAFEGUARD_PROCEEDING_RULING (self), out);
 }

@@ -42,6 +42,8 @@ STORIES = [
     ('incident', TODAY, f'{SENT}; @30 $', 'national-review-decided', '', 31),
     ('dispute', TODAY, 'raised by=police parties=police,local-authority kind=between-practitioners; @1 escalated; '
      'escalated; escalated; $', 'partners-split', '', 20),
+    *(('dispute', place, 'raised by=police parties=police,local-authority; @1 $', 'partners-split', '', 2)
+      for place in (IN_2010, IN_2018, IN_2019)),
     ('meeting', TODAY, f'opened body=executive; {THREE}; $; '
      'vote decision=decision item=Contract local-authority health police',
      "interest-declared person=P1 what='Her trust is a bidder' item=Contract stood-aside=no", '', 0),
