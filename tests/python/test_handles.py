@@ -388,6 +388,12 @@ class ConcernTest(unittest.TestCase):
     def test_facts_alone_have_no_notice(self):
         self.assertEqual(recommends_record(LEEDS.ask_concern({'child-died': True}, [], 0)), [])
 
+    def test_a_fact_about_a_death_asks_whether_the_child_died(self):
+        for fact in 'death-sudden-unexplained', 'death-in-custody', 'unattended-stillbirth':
+            handle = LEEDS.ask_concern({fact: True}, [], 0).summary
+            record = LEEDS.ask_record('concern', [('facts', 0, {fact: True})], 0).summary
+            self.assertEqual((handle.headline, handle.urgency), (record.headline, record.urgency))
+
     def test_input_that_is_too_large_to_check_has_a_notice(self):
         rules = LEEDS.policy.thresholds
         concern, event = Safeguard.Concern(rules), Safeguard.Event.new('referral-received', LEEDS.date(0))

@@ -18,6 +18,21 @@ find_event_rule (SafeguardConcern *concern, const char *name)
                                         SAFEGUARD_CASEWORK_EVENTS, name);
 }
 
+static gboolean
+describes_death (SafeguardConcern *concern, const char *fact)
+{
+  const SafeguardCaseworkRule *term
+      = safeguard_casework_rules_find (safeguard_thresholds_peek_casework (concern->thresholds),
+                                       SAFEGUARD_CASEWORK_TERMS, "fact-about-a-death");
+  const SafeguardWhen *words = term != NULL ? term->when : NULL;
+
+  for (const SafeguardWhen *word = words != NULL ? words->first : NULL; word; word = word->next)
+    if (g_strcmp0 (word->id, fact) == 0)
+      return TRUE;
+
+  return FALSE;
+}
+
 gboolean
 safeguard_concern_facts_start_work (SafeguardConcern *concern)
 {
@@ -27,7 +42,7 @@ safeguard_concern_facts_start_work (SafeguardConcern *concern)
   /* Some facts are also the names of events, such as a child's return after going missing. */
   SAFEGUARD_FACTS_FOREACH (fact, facts)
     if (safeguard_concern_get_truth (facts, (int)fact) == SAFEGUARD_TRUTH_PRESENT
-        && find_event_rule (concern, ids[fact]) != NULL)
+        && (find_event_rule (concern, ids[fact]) != NULL || describes_death (concern, ids[fact])))
       return TRUE;
 
   return safeguard_patterns_may_match (concern->thresholds, facts);
