@@ -131,13 +131,13 @@ is_valid_id (const SafeguardNode *like, const char *text)
   return safeguard_node_as_id (&node, unheard) != NULL;
 }
 
-/* The model's stage at @position, or its last. A stage with a condition has no local equivalent. */
+/* The model's stage at @position, or its last ordinary one. */
 static const SafeguardNode *
 find_model_stage (Process *process, guint position)
 {
   const SafeguardNode *stage = safeguard_node_get (process->ladder, "stages")->first;
 
-  for (; position > 0 && stage->next != NULL && safeguard_node_get (stage->next, "when") == NULL;
+  for (; position > 0 && stage->next != NULL && !safeguard_model_is_split_stage (stage->next);
        position--)
     stage = stage->next;
 
@@ -451,6 +451,10 @@ fit_elsewhere (SafeguardModelFit *self)
 static void
 fit_split_stage (SafeguardModelFit *self)
 {
+  const char *path = MODEL_PROCESS ".stages." SAFEGUARD_MODEL_SPLIT_STAGE;
+
+  if (!safeguard_model_is_split_stage (safeguard_model_find (self, path)))
+    return;
   for (guint i = 0; i < safeguard_layers_get_n_packs (self->layers); i++)
     if (safeguard_pack_find (safeguard_layers_get_pack (self->layers, i),
                              "actors.lead-safeguarding-partners")
@@ -463,7 +467,7 @@ fit_split_stage (SafeguardModelFit *self)
   if (decided_at != NULL && decided_at->first != NULL && decided_at->first->next != NULL)
     safeguard_amendment_drop (self->model, (SafeguardNode *)decided_at->first->next);
   safeguard_model_drop (self, MODEL_PROCESS ".stages.model-delegated-partners.leads-to");
-  safeguard_model_drop (self, MODEL_PROCESS ".stages.model-lead-partners");
+  safeguard_model_drop (self, path);
 }
 
 void

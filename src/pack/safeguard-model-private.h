@@ -12,6 +12,18 @@
  * after safeguard_layers_lapse(), and before the layers are compiled. */
 void safeguard_model_add (SafeguardLayers *layers, SafeguardPack *model);
 
+/* The last stage between practitioners, which a dispute reaches only if the partners are split. The
+ * process between partners has an ordinary stage with the same id. */
+#define SAFEGUARD_MODEL_SPLIT_STAGE "model-lead-partners"
+
+/* An area's own stages never count this one, or take their details from it. @stage may be NULL. */
+static inline gboolean
+safeguard_model_is_split_stage (const SafeguardNode *stage)
+{
+  return g_strcmp0 (safeguard_node_say (stage, "id"), SAFEGUARD_MODEL_SPLIT_STAGE) == 0
+         && safeguard_node_get (stage, "when") != NULL;
+}
+
 /* --- for the files that fit each subject */
 
 typedef struct

@@ -6,6 +6,7 @@
 
 #include <string.h>
 
+#include "safeguard-model-private.h"
 #include "safeguard-node-remedy-private.h"
 #include "safeguard-short-mark-private.h"
 #include "safeguard-stage-event-private.h"
@@ -145,8 +146,9 @@ find_base (Process *self, const SafeguardNode *item)
 
   g_autofree char *path = g_strconcat (LADDERS "/", self->id, "/stages/", id, NULL);
   const SafeguardNode *below = safeguard_short_find_below (self->overlay, path);
+  const SafeguardNode *base = below != NULL ? below : find_stage (self->model, id);
 
-  return below != NULL ? below : find_stage (self->model, id);
+  return safeguard_model_is_split_stage (base) ? NULL : base;
 }
 
 /* Whether @node is from a model that has not been adopted. The area's own rule cannot cite that. */
@@ -567,13 +569,15 @@ expand_stage (Process *self, SafeguardNode *stage, const SafeguardNode *written)
   const SafeguardNode *item = written->parent, *base = find_base (self, item);
   gboolean is_last = find_next_required (item) == NULL;
   gboolean is_same = base != NULL && has_same (base, item, "name");
+  gboolean was_last = safeguard_node_get (base, "leads-to") == NULL
+                      || safeguard_model_is_split_stage (base->next);
 
   add_text (self, stage, "name", get_name (written));
   add_text (self, stage, "do",
             is_last ? "decide, and record the decision"
                     : "discuss the concern, and record what you agree");
   /* Only the last stage decides, so the instruction changes if the last stage does. */
-  if (is_last == (safeguard_node_get (base, "leads-to") == NULL))
+  if (is_last == was_last)
     {
       keep (self, stage, base, "do");
       keep (self, stage, base, "optional");
@@ -684,6 +688,20 @@ keep_at_risk_dates (Process *self, const SafeguardNode *ladder)
   return is_kept;
 }
 
+/* The only stage of @act, apart from the model's stage for a split; or NULL. */
+static const char *
+find_act_stage (const SafeguardNode *ladder, const SafeguardNode *act)
+{
+  const SafeguardNode *stages = safeguard_node_get (act, "stage");
+
+  if (stages != NULL && stages->kind == SAFEGUARD_NODE_LIST && stages->n_children == 2
+      && stages->first->next->text != NULL
+      && safeguard_model_is_split_stage (find_stage (ladder, stages->first->next->text)))
+    return stages->first->text;
+
+  return safeguard_node_say (act, "stage");
+}
+
 /* Keeps the acts of @old whose stage was kept by its id in @list. The decision is kept only if it
  * is still at the last stage. */
 static void
@@ -699,7 +717,7 @@ keep_acts (Process *self,
     return;
   SAFEGUARD_NODE_FOREACH (base, acts)
     {
-      const char *id = safeguard_rule_get_id (base), *stage = safeguard_node_say (base, "stage");
+      const char *id = safeguard_rule_get_id (base), *stage = find_act_stage (old, base);
       const SafeguardNode *item = stage != NULL ? safeguard_node_find_rule (list, stage) : NULL;
 
       if (id == NULL || item == NULL || (g_str_equal (id, "decided") && item->next != NULL)
@@ -709,7 +727,10 @@ keep_acts (Process *self,
       SafeguardNode *act = safeguard_short_add_rule (self->pack, path, id, ladder);
 
       SAFEGUARD_NODE_FOREACH (value, base)
-        keep (self, act, base, value->key);
+        if (g_str_equal (value->key, "stage") && value->kind == SAFEGUARD_NODE_LIST)
+          add_text (self, act, "stage", stage);
+        else
+          keep (self, act, base, value->key);
       keep_gaps (self, "acts", id);
     }
 }

@@ -2,6 +2,7 @@
 /* Finds the stage that everyday words such as "my manager" or "stage 2" refer to. */
 #include "safeguard-stage-words-private.h"
 
+#include "safeguard-model-private.h"
 #include "safeguard-words-dispute-private.h"
 
 #include <string.h>
@@ -16,7 +17,7 @@ safeguard_procedure_is_split_stage (const SafeguardProcedure *procedure, int sta
   const SafeguardStageRule *rule
       = stage > 0 ? safeguard_procedure_get_stage (procedure, (guint)stage) : NULL;
 
-  return rule != NULL && rule->when != NULL && g_str_equal (rule->id, "model-lead-partners");
+  return rule != NULL && rule->when != NULL && g_str_equal (rule->id, SAFEGUARD_MODEL_SPLIT_STAGE);
 }
 
 int

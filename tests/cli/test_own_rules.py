@@ -120,7 +120,7 @@ class OwnRulesTest(CommandTest):
             pack = self.adopt({'adopts': scope, 'practitioners-stages': '5', 'practitioners-stage-2-name': 'Heads',
                                'practitioners-stage-5-name': 'Directors'})['pack']
             after = self.show('rutland', pack)['ladders'][0]['stages']
-            self.assertEqual([one['id'] for one in after], [one['id'] for one in before] + ['stage-5'])
+            self.assertEqual([one['id'] for one in after], [one['id'] for one in before[:4]] + ['stage-5'])
             self.assertEqual([after[1]['name'], after[4]['name']], ['Heads', 'Directors'])
             result = self.evaluate('dispute', [
                 {'type': 'raised', 'at': '2026-11-26', 'by': 'school', 'parties': ['school', 'local-authority']},
@@ -128,6 +128,17 @@ class OwnRulesTest(CommandTest):
             self.assertEqual(result['dispute']['result']['stage'], before[1]['id'])
             self.assertEqual([one['due'] for one in result['due']], ['2026-12-03'])
         self.assertEqual(problems(self.adopt({'practitioners-stage-2-name': '???'})), ['practitioners-stage-2-name'])
+
+    def test_the_stage_for_a_split_does_not_become_one_of_your_own(self):
+        raised = {'type': 'raised', 'at': '2026-11-26', 'by': 'school', 'parties': ['school', 'local-authority']}
+        escalated = {'type': 'escalated', 'at': '2026-11-30', 'by': 'school'}
+        for scope in ('model', 'changes'):
+            for changes, n_stages, last in (({'practitioners-stage-2-name': 'Heads'}, 4, 'model-delegated-partners'),
+                                            ({'practitioners-stages': '5'}, 5, 'stage-5')):
+                pack = self.adopt({'adopts': scope, **changes})['pack']
+                self.assertEqual(len(self.show('rutland', pack)['ladders'][0]['stages']), n_stages)
+                result = self.evaluate('dispute', [raised, *[escalated] * (n_stages - 1)], pack)
+                self.assertEqual(result['dispute']['result']['stage'], last)
 
     def test_a_renamed_stage_keeps_the_shortcut_to_senior_managers(self):
         for n_stages, expected in (('4', 2), ('3', 2), ('2', 1)):

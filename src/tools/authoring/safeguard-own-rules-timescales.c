@@ -6,6 +6,7 @@
 
 #include "safeguard-bundled-model-private.h"
 #include "safeguard-limit-private.h"
+#include "safeguard-model-private.h"
 #include "safeguard-unconfirmed-private.h"
 
 #define PRINT(...) SAFEGUARD_OWN_PRINT (self, __VA_ARGS__)
@@ -341,6 +342,11 @@ add_process (SafeguardOwnForm *self, Process process)
 {
   g_autoptr (GArray) stages = process.stages = safeguard_layers_collect (
       self->before, PRINT ("escalation.ladders.%s.stages", process.id), NULL);
+
+  for (guint i = stages->len; i-- > 0;)
+    if (safeguard_model_is_split_stage (g_array_index (stages, SafeguardRule, i).node))
+      g_array_remove_index (stages, i);
+
   g_autoptr (GString) rewritten = process.rewritten = g_string_new (NULL);
   g_autoptr (GString) limits = process.limits = g_string_new (NULL);
   const char *key = PRINT ("%s-stages", process.key);
