@@ -84,10 +84,10 @@ find_checked (const SafeguardCasework *self, const SafeguardCaseQueue *queue)
   const GList *link = queue->tasks.head;
   SafeguardCaseTask *found = link != NULL ? link->data : NULL;
 
-  if (found == NULL || link->next == NULL || has_deadline (found) || !can_drift (self, found))
+  if (found == NULL || link->next == NULL || has_deadline (found))
     return found;
 
-  const char *limit = find_limit (self, found);
+  const char *limit = can_drift (self, found) ? find_limit (self, found) : NULL;
 
   for (guint n = 1; !found->is_drifting && n < MAX_COMPARED && (link = link->next) != NULL; n++)
     {
