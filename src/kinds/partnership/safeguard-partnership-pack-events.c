@@ -131,7 +131,7 @@ safeguard_pack_events_check_work_plans (SafeguardPlan *plan)
 
       gboolean is_latest = g_hash_table_add (seen, (gpointer)group);
 
-      if (!is_latest || !g_strv_contains ((const char *const[]){"false", "no", NULL}, answer))
+      if (!is_latest || safeguard_word_to_answer (answer) != 0)
         continue;
 
       const SafeguardNode *field
