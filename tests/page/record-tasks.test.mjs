@@ -35,7 +35,8 @@ for (const record of RECORDS.filter(({kind}) => ['concern', 'incident', 'risk'].
 
 test('a task that moves from the summary to the list still says how soon to do it', async () => {
   const record = recordOf('concern', 'C-2', [
-    ['facts', '2026-12-14', {'record-keeper': 'social-worker', 'neglect': 'yes', 'eating-disorder': 'yes'}], ['referral-received', '2026-12-14']]);
+    ['facts', '2026-12-14', {'record-keeper': 'social-worker', 'neglect': 'yes', 'eating-disorder': 'yes', 'self-harm': 'yes'}],
+    ['referral-received', '2026-12-14']]);
   const page = await openRecords(await pages.open(), [record]);
   const moved = (await evaluate(pages, record)).summary.steps.filter(step => step.hidden && step.by && !step.due);
   assert.notEqual(moved.length, 0);
