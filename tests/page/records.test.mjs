@@ -44,7 +44,8 @@ test('the list applies matters arising', async () => {
 test('a stalled record has its own heading', async () => {
   const page = await pages.open();
   const raised = {type: 'raised', at: '2026-06-01', recorded: '2026-06-01T10:00:00+01:00', what: 'Too few staff', owner: 'police'};
-  await choose(page, fileOf('risk.json', {'safeguard-record': 1, 'kind': 'risk', 'id': 'K1', 'area': 'leeds', 'events': [{id: 'e1', ...raised}]}));
+  await choose(page, [fileOf('risk.json', recordOf('risk', 'K1', 'leeds', [raised])),
+    fileOf('incident.json', recordOf('incident', 'SI-1', 'leeds', [DEATH, AWARE]))]);
   assert.match(await page.innerText('#stalled'), /K1.*1 Jun 2026.*Score the risk/s);
   assert.equal((await page.innerText('main')).match(/1 Jun 2026\. This task/g).length, 1);
 });
