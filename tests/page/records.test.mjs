@@ -47,7 +47,8 @@ test('a stalled record has its own heading', async () => {
   await choose(page, [fileOf('risk.json', recordOf('risk', 'K1', 'leeds', [raised])),
     fileOf('incident.json', recordOf('incident', 'SI-1', 'leeds', [DEATH, AWARE]))]);
   assert.match(await page.innerText('#stalled'), /K1.*1 Jun 2026.*Score the risk/s);
-  assert.equal((await page.innerText('main')).match(/1 Jun 2026\. This task/g).length, 1);
+  const elsewhere = (await page.textContent('main')).replace(await page.textContent('#stalled'), '');
+  assert.doesNotMatch(elsewhere, /1 Jun 2026\. This task/);
 });
 
 test('an export is listed, and a partner’s filter keeps shared and protective work', async () => {
