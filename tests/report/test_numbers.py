@@ -20,6 +20,8 @@ class NumbersTest(unittest.TestCase):
         answer = json.loads(done.stdout)
         expected = json.loads((DATA / 'expected.json').read_text(encoding='utf-8'))['yearly_report']
         expected.pop(without, None)
+        # None of these offices gives finance's totals.
+        expected['fund'] |= {'checked': False, 'given_by_finance': []}
         if adjust:
             adjust(expected)
         for name, value in expected.items():
@@ -33,7 +35,14 @@ class NumbersTest(unittest.TestCase):
         self.check(DATA / 'tidy' / 'csv', '--on', '2026-04-01')
 
     def test_one_messy_workbook_that_names_no_priorities(self):
-        self.check(DATA / 'messy' / 'office-1', '--on', '2026-04-01', without='actions_by_priority')
+        def leave_out_the_late_updates(expected):
+            # Its tracker has no column for the date of completion, and a late update does not show late work.
+            for counts in expected['actions_by_source'].values():
+                counts['done_timing_unknown'] = counts['done_with_a_due_day'] - counts['done_in_time']
+                counts['done_with_a_due_day'] = counts['done_in_time']
+
+        self.check(DATA / 'messy' / 'office-1', '--on', '2026-04-01', without='actions_by_priority',
+                   adjust=leave_out_the_late_updates)
 
     def test_folder_of_exports(self):
         self.check(DATA / 'messy' / 'office-2', '--on', '2026-04-01')

@@ -129,7 +129,7 @@ class PageTest(unittest.TestCase):
     def test_money(self):
         for caption, heading, kind, by in (('Contributions by partner', 'Paid', 'Contribution', 'Agency or supplier'),
                                            ('Spending by purpose', 'Spent', 'Spending', 'For')):
-            self.assertEqual(self.column(caption, heading),
+            self.assertEqual(self.column(f'{caption} (not checked)', heading),
                              add_up((one[by], number(one['Amount'])) for one in sheet('Fund') if one['Kind'] == kind))
 
     def test_training(self):
