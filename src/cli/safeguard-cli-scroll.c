@@ -58,8 +58,9 @@ safeguard_cli_repeat_headline (void)
   guint height;
 
   /* A prompt takes the last row. */
-  if (headline.stream == NULL || safeguard_cli_measure_terminal (headline.stream, &height) == 0
-      || height == 0 || headline.n_rows < height)
+  if (text == NULL || headline.stream == NULL
+      || safeguard_cli_measure_terminal (headline.stream, &height) == 0 || height == 0
+      || headline.n_rows < height)
     return;
   safeguard_page_open (&page, headline.stream);
   safeguard_page_break (&page);

@@ -2,6 +2,7 @@
 """An answer fits the terminal, and output to a pipe does not depend on the terminal."""
 import contextlib
 import fcntl
+import json
 import os
 import struct
 import subprocess
@@ -37,7 +38,9 @@ class Terminal(CommandTest):
             with contextlib.suppress(OSError):
                 while part := os.read(reader, 4096):
                     shown += part
-            return (process.stdout.read() if is_piped else shown).decode().replace('\r\n', '\n')
+            shown = process.stdout.read() if is_piped else shown
+        self.assertGreaterEqual(process.returncode, 0, 'a signal ended the command')
+        return shown.decode().replace('\r\n', '\n')
 
     def test_the_width_is_the_terminals_from_40_to_100(self):
         self.assertNotEqual(self.text(*SHOW, columns=80), self.text(*SHOW))
@@ -105,6 +108,17 @@ class Terminal(CommandTest):
         self.text('add', 'c1.json', 'facts', 'immediate-danger=yes')
         shown = self.at_terminal(80, ('add', 'c1.json'), height=24, typed=b'\n')
         self.assertRegex(shown, rf'IMMEDIATE DANGER: Call 999 now\n{SCROLL_UP}\nStep ')
+
+    def test_an_entry_is_saved_after_several_prompts(self):
+        self.text('add', 'c1.json', 'facts', 'immediate-danger=yes')
+        before = self.count_entries()
+        shown = self.at_terminal(80, ('add', 'c1.json'), height=8, typed=b'1\n' + b'\n' * 20)
+        self.assertEqual(self.count_entries(), before + 1, shown)
+        self.assertEqual(shown.split('When?')[0].count(SCROLL_UP), 1)
+
+    def count_entries(self):
+        with open(os.path.join(self.folder, 'c1.json'), encoding='utf-8') as file:
+            return len(json.load(file)['events'])
 
     def test_an_errors_list_wraps_between_words(self):
         self.text('new', 'incident', 'r1.json', '--area', 'leeds')
