@@ -75,6 +75,15 @@ class Credits(Case):
     def test_the_columns_still_add_up_to_their_totals(self):
         self.check_certain(self.ledger('27/05/2026,Training,Credit note,,400\n,Total,,2340,22150'), (0, 21750, 7340))
 
+    def test_a_partners_payment_for_one_purpose_is_not_a_refund(self):
+        for party, expected in (('ICB', (0, 22150, 7740)), ('Kent Police', (0, 22150, 7740)),
+                                ('ICB refund', (0, 21750, 7340)), ('', (0, 21750, 7340))):
+            with self.subTest(party):
+                self.check_certain({'ledger.csv': 'Date,Payee,Category,Debit,Credit\n'
+                                                  '30/04/2026,Police,Contribution,,21750\n'
+                                                  '06/05/2026,Oak Hall,Training,7740,\n'
+                                                  f'27/05/2026,{party},Training,,400\n'}, expected)
+
     def test_income_stays_income(self):
         for row, amount in ('Training,Course fees', 400), ('Training,Schools', 4000), ('Sundry,Schools', 400):
             with self.subTest(row):

@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "safeguard-organisation-private.h"
+
 typedef struct
 {
   GHashTable *signs;    /* from a table to its Signs */
@@ -365,14 +367,26 @@ describe_row (const SafeguardOfficeLine *line, SafeguardMoneyRow *row, gpointer 
     row->label = SAFEGUARD_LABEL_OPENING;
 }
 
+static gboolean
+is_from_partner (const SafeguardOfficeLine *line)
+{
+  g_autoptr (SafeguardOrganisation) who
+      = safeguard_organisation_resolve (NULL, safeguard_office_get (line, "party"));
+
+  return safeguard_organisation_is_kind (who, SAFEGUARD_ROLE_COUNCIL)
+         || safeguard_organisation_is_kind (who, SAFEGUARD_ROLE_HEALTH)
+         || safeguard_organisation_is_kind (who, SAFEGUARD_ROLE_POLICE);
+}
+
 /* Whether @pence that came in are a refund of spending. A column headed "Credit" has those as well
  * as income, but one headed "Income" says what its rows are. */
 static gboolean
 is_credited_refund (const SafeguardOfficeLine *line, const Reading *reading, gint64 pence)
 {
   const double *spent = find_spent (line, reading);
-  gboolean reverses_spending
-      = spent != NULL && (double)pence <= *spent && !mentions (line, reading, EARNINGS);
+  /* A partner may pay towards one purpose, such as staffing. */
+  gboolean reverses_spending = spent != NULL && (double)pence <= *spent
+                               && !mentions (line, reading, EARNINGS) && !is_from_partner (line);
 
   return pence > 0 && (mentions (line, reading, REFUND) || reverses_spending)
          && line->row->opens_on == 0 && !mentions (line, reading, CONTRIBUTION | BROUGHT_FORWARD)
