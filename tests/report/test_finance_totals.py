@@ -141,6 +141,10 @@ class StatesTest(Case):
                     self.give(f'{SPENT} = {total}')
                     self.assertIs(self.report()['fund']['checked'], agrees)
 
+    def test_a_title_has_both_marks(self):
+        self.give(f'{SPENT} without its rows = £31,000')
+        self.assertRegex(self.year()['tables']['fund']['title'], 'as given by finance.*not checked')
+
     def test_totals_without_their_rows(self):
         self.write('partners.csv', PARTNERS)
         self.assertEqual(self.report()['fund']['paid_less_than_agreed'], ['Police'])

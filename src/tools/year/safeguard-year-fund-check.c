@@ -118,8 +118,10 @@ safeguard_fund_checks_mark (const SafeguardFundCheck *checks,
 
   if (safeguard_listing_get_n_rows (listing) > 0 && (is_unchecked || is_given))
     listing->title = safeguard_texts_print (listing->texts, "%s%s", listing->title,
-                                            is_unchecked ? SAFEGUARD_NOT_CHECKED
-                                                         : " (totals " SAFEGUARD_AS_GIVEN ")");
+                                            !is_given      ? SAFEGUARD_NOT_CHECKED
+                                            : is_unchecked ? " (some totals " SAFEGUARD_AS_GIVEN
+                                                             ", and others not checked)"
+                                                           : " (totals " SAFEGUARD_AS_GIVEN ")");
   safeguard_listing_add_checked (listing, !is_unchecked);
 }
 
