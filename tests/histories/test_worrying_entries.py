@@ -77,7 +77,8 @@ class HappenedAgain(unittest.TestCase):
         self.assertEqual(len(list_new_notices(f'{SCHOOL} neglect; referral-sent', 'facts happened-again')), 1)
 
     def test_it_is_quiet_if_it_is_about_a_report(self):
-        for entries in 'facts neglect happened-again', 'facts neglect; facts happened-again', 'facts happened-again=no':
+        for entries in ('facts neglect happened-again', 'facts neglect; facts happened-again',
+                        'facts happened-again=no', 'observed indicators=health-care/often-missed happened-again'):
             notices = play(f'{SCHOOL} neglect; referral-sent; {entries}').result.summary.notices
             self.assertFalse([notice for notice in notices if 'no effect' in notice])
 
