@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """A worrying answer in a process or a subgroup's report gets a task or a notice."""
 import itertools
+import json
 import unittest
 
 import safeguard
@@ -98,6 +99,14 @@ class WorkPlans(unittest.TestCase):
                                      ('Training', None, 1), ('training', 'yes', 0)):
             record.add('subgroup-reported', {'on-track': answer} if answer else {}, group=group, progress='Two met')
             self.assertEqual(self.count_notices(record, 'Training'), count)
+
+    def test_only_a_stored_answer_that_can_be_read_replaces_a_no(self):
+        for answers, count in ((['n'], 1), (['No'], 1), (['y'], 0), ([False, 'y'], 0), ([False, 'unknown'], 1)):
+            events = [{'id': f'e{day}', 'type': 'subgroup-reported', 'at': f'2026-09-0{day}', 'group': 'Training',
+                       'progress': 'Two met', 'on-track': answer} for day, answer in enumerate(answers, 1)]
+            record = TODAY.load(json.dumps({'safeguard-record': 1, 'kind': 'partnership', 'id': 'p-1',
+                                            'area': 'rutland', 'events': events}))
+            self.assertEqual(self.count_notices(record, 'Training'), count, answers)
 
     def test_the_notice_names_a_listed_group_for_a_year(self):
         record = STOCKPORT_2019.create('partnership')

@@ -122,16 +122,17 @@ safeguard_pack_events_check_work_plans (SafeguardPlan *plan)
     {
       SafeguardEvent *event = events->pdata[i];
       const char *group = safeguard_event_peek_particular (event, "group");
-      const char *answer = safeguard_event_peek_particular (event, "on-track");
+      const char *typed = safeguard_event_peek_particular (event, "on-track");
+      int answer = typed != NULL ? safeguard_word_to_answer (typed) : -1;
       SafeguardDayNumber day = safeguard_event_peek_moment (event)->day;
 
       if (!g_str_equal (safeguard_event_get_event_type (event), type->id) || group == NULL
-          || answer == NULL || day + WORK_PLAN_DAYS < context->at.day)
+          || answer < 0 || day + WORK_PLAN_DAYS < context->at.day)
         continue;
 
       gboolean is_latest = g_hash_table_add (seen, (gpointer)group);
 
-      if (!is_latest || safeguard_word_to_answer (answer) != 0)
+      if (!is_latest || answer != 0)
         continue;
 
       const SafeguardNode *field
