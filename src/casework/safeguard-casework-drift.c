@@ -77,7 +77,8 @@ count_wait (const SafeguardCasework *self,
   return last != 0 ? last + 1 : 0;
 }
 
-/* The oldest task, unless a later one has a different wait that ends sooner. May be NULL. */
+/* The oldest task, unless it cannot be delayed, or a later one has a different wait that ends
+ * sooner. May be NULL. */
 static SafeguardCaseTask *
 find_checked (const SafeguardCasework *self, const SafeguardCaseQueue *queue)
 {

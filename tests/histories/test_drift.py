@@ -120,6 +120,11 @@ class Delays(unittest.TestCase):
             self.assertFalse(is_delayed(f'{moves}; wait 15; tick {DELAY}; wait 1'), older)
             self.assertFalse(is_delayed(f'{moves}; wait 15; referral-sent'), older)
 
+    def test_an_urgent_referral_does_not_hide_a_later_ones_delay(self):
+        urgent = f'{SCHOOL} abuse; wait 7'
+        self.assertEqual([is_delayed(f'{urgent}; facts {WELFARE}; wait {n}') for n in (14, 15)], [False, True])
+        self.assertFalse(is_delayed(f'{urgent}; wait 15'))
+
     def test_some_work_never_goes_to_a_manager(self):
         for moves in (f'facts record-keeper=parent age=9 {WELFARE}', f'facts reporter=public age=9 {WELFARE}',
                       f'{SCHOOL} additional-need', f'{SCHOOL} {WELFARE}; referral-sent; no-further-action',
