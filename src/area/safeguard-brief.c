@@ -168,13 +168,6 @@ safeguard_brief_read (SafeguardBrief *self, const SafeguardNode *root, GError **
              "this is not a complete brief result in format 1");
 }
 
-static void
-add_text (SafeguardJson *json, const char *name, const char *text)
-{
-  if (text != NULL)
-    safeguard_json_add_text (json, name, text);
-}
-
 /* Most steps have no dates or urgency, so empty members are left out. */
 static void
 write_item (gpointer item, SafeguardJson *json)
@@ -185,11 +178,11 @@ write_item (gpointer item, SafeguardJson *json)
   safeguard_json_begin_object (json);
   safeguard_json_add_text (json, "id", parts->id);
   safeguard_json_add_text (json, "name", parts->name);
-  add_text (json, "section", parts->section);
+  safeguard_json_add_optional_text (json, "section", parts->section);
   safeguard_json_add_nick (json, "state", SAFEGUARD_TYPE_ITEM_STATE, (int)parts->state);
   if (parts->urgency != SAFEGUARD_URGENCY_UNKNOWN)
     safeguard_json_add_nick (json, "urgency", SAFEGUARD_TYPE_URGENCY, (int)parts->urgency);
-  add_text (json, "who", parts->who);
+  safeguard_json_add_optional_text (json, "who", parts->who);
   if (parts->due != 0)
     safeguard_json_add_day (json, "due", parts->due);
   if (due.has_time)
@@ -198,8 +191,8 @@ write_item (gpointer item, SafeguardJson *json)
     safeguard_json_add_boolean (json, "suggested", TRUE);
   if (parts->done != 0)
     safeguard_json_add_day (json, "done", parts->done);
-  add_text (json, "act", parts->act);
-  add_text (json, "subject", parts->subject);
+  safeguard_json_add_optional_text (json, "act", parts->act);
+  safeguard_json_add_optional_text (json, "subject", parts->subject);
   safeguard_json_end_object (json);
 }
 

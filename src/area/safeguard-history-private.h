@@ -29,6 +29,9 @@ safeguard_history_until (SafeguardHistory *self, const SafeguardMoment *at, GPtr
 GPtrArray *safeguard_history_steal_type (SafeguardHistory *self, const char *type);
 /* The events in the order in which they were first added. Borrowed until the next change. */
 const GPtrArray *safeguard_history_get_events (SafeguardHistory *self);
+gboolean safeguard_history_has_type (SafeguardHistory *self, const char *type);
+/* The first text that any event gives for @field, or NULL. */
+const char *safeguard_history_find_particular (SafeguardHistory *self, const char *field);
 /* The same in the order in which they happened. (transfer container) */
 GPtrArray *safeguard_history_sort_events (SafeguardHistory *self);
 /* Every version of each event, in the order in which they were stored. The versions of an event

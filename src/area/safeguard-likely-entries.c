@@ -142,7 +142,7 @@ safeguard_likely_main_fields (const SafeguardTypedEntry *entry, const SafeguardF
   for (guint i = 0; i < fields->fields->len; i++)
     {
       const SafeguardField *field = fields->fields->pdata[i];
-      gboolean is_usual = !has_own_fact && safeguard_word_list_has (usual, field->name);
+      gboolean is_usual = !has_own_fact && safeguard_node_list_has (usual, field->name);
       gboolean was_meant = field == named || g_ptr_array_find (like, field, NULL);
 
       if (safeguard_field_is_shown (field) && (is_needed (field) || is_usual || was_meant))
@@ -187,7 +187,7 @@ safeguard_likely_fields (const SafeguardFields *fields, const SafeguardNode *giv
       if (!safeguard_field_is_shown (field))
         continue;
       scores[i] = (is_needed (field) ? 2 : 1) + match_unknown (fields, field, given);
-      if (safeguard_word_list_has (safeguard_entry_names_get ("usual-fields"), field->name))
+      if (safeguard_node_list_has (safeguard_entry_names_get ("usual-fields"), field->name))
         scores[i] += WEIGHT_OF_USUAL_FIELD;
     }
   take_best (likely, fields->fields, scores, SAFEGUARD_MAX_SUGGESTIONS);

@@ -8,8 +8,6 @@
 
 /* A section of src/packs/defaults/entry-names.yaml. */
 const SafeguardNode *safeguard_entry_names_get (const char *section);
-/* Whether @list, which may be NULL, has @word. */
-gboolean safeguard_word_list_has (const SafeguardNode *list, const char *word);
 
 /* The first few words of @text, in lower case. (transfer full) */
 char **safeguard_name_split (const char *text);

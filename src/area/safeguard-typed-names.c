@@ -29,28 +29,17 @@ safeguard_entry_names_get (const char *section)
       section);
 }
 
-gboolean
-safeguard_word_list_has (const SafeguardNode *list, const char *word)
-{
-  if (list != NULL)
-    SAFEGUARD_NODE_FOREACH (item, list)
-      if (g_str_equal (item->text, word))
-        return TRUE;
-
-  return FALSE;
-}
-
 static gboolean
 is_listed (const char *section, const char *word)
 {
-  return safeguard_word_list_has (safeguard_entry_names_get (section), word);
+  return safeguard_node_list_has (safeguard_entry_names_get (section), word);
 }
 
 static gboolean
 has_any (char *const *words, const SafeguardNode *list)
 {
   for (; *words != NULL; words++)
-    if (safeguard_word_list_has (list, *words))
+    if (safeguard_node_list_has (list, *words))
       return TRUE;
 
   return FALSE;
@@ -130,7 +119,7 @@ static gboolean
 is_real_word (const char *word)
 {
   SAFEGUARD_NODE_FOREACH (synonyms, safeguard_entry_names_get ("synonyms"))
-    if (g_str_equal (synonyms->key, word) || safeguard_word_list_has (synonyms, word))
+    if (g_str_equal (synonyms->key, word) || safeguard_node_list_has (synonyms, word))
       return TRUE;
 
   return is_listed ("negatives", word);

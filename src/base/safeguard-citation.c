@@ -310,16 +310,6 @@ safeguard_citation_to_text (SafeguardCitation *self)
   return g_strconcat (label, self->verified ? "" : " (unverified)", NULL);
 }
 
-static void
-write_member (SafeguardJson *builder, const char *name, const char *value)
-{
-  if (value == NULL)
-    return;
-
-  safeguard_json_set_name (builder, name);
-  safeguard_json_put_text (builder, value);
-}
-
 void
 safeguard_citation_write (gpointer citation, SafeguardJson *builder)
 {
@@ -328,14 +318,14 @@ safeguard_citation_write (gpointer citation, SafeguardJson *builder)
   if (g_once_init_enter (&self->label))
     g_once_init_leave (&self->label, safeguard_citation_to_label (self, FALSE));
   safeguard_json_begin_object (builder);
-  write_member (builder, "document", self->document);
-  write_member (builder, "section", self->section);
-  write_member (builder, "paragraph", self->paragraph);
-  write_member (builder, "page", self->page);
-  write_member (builder, "label", self->label);
-  write_member (builder, "url", self->url);
-  write_member (builder, "source", self->source);
-  write_member (builder, "edition", self->edition);
+  safeguard_json_add_optional_text (builder, "document", self->document);
+  safeguard_json_add_optional_text (builder, "section", self->section);
+  safeguard_json_add_optional_text (builder, "paragraph", self->paragraph);
+  safeguard_json_add_optional_text (builder, "page", self->page);
+  safeguard_json_add_optional_text (builder, "label", self->label);
+  safeguard_json_add_optional_text (builder, "url", self->url);
+  safeguard_json_add_optional_text (builder, "source", self->source);
+  safeguard_json_add_optional_text (builder, "edition", self->edition);
   safeguard_json_add_boolean (builder, "verified", self->verified);
   safeguard_basis_write (self->basis, builder);
   safeguard_json_end_object (builder);

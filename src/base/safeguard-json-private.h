@@ -42,6 +42,8 @@ void safeguard_json_put_null (SafeguardJson *self);
 
 /* Members of the object that @self is in. */
 void safeguard_json_add_text (SafeguardJson *self, const char *name, const char *text);
+/* Adds nothing if @text is NULL. */
+void safeguard_json_add_optional_text (SafeguardJson *self, const char *name, const char *text);
 void safeguard_json_add_integer (SafeguardJson *self, const char *name, gint64 value);
 void safeguard_json_add_boolean (SafeguardJson *self, const char *name, gboolean value);
 /* As "2019-10-30"; null for no day. */

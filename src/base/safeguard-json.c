@@ -737,3 +737,10 @@ safeguard_json_add_list (SafeguardJson *self,
   safeguard_json_add_items (self, name, list != NULL ? safeguard_list_peek_all (list) : NULL,
                             write);
 }
+
+void
+safeguard_json_add_optional_text (SafeguardJson *self, const char *name, const char *text)
+{
+  if (text != NULL)
+    safeguard_json_add_text (self, name, text);
+}

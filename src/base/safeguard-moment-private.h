@@ -25,6 +25,7 @@ typedef struct
 gboolean
 safeguard_day_number_from_ymd (guint year, guint month, guint day, SafeguardDayNumber *out);
 void safeguard_day_number_to_ymd (SafeguardDayNumber number, guint *year, guint *month, guint *day);
+guint safeguard_day_number_get_year (SafeguardDayNumber number);
 /* 1 Monday ... 7 Sunday */
 guint safeguard_day_number_weekday (SafeguardDayNumber number);
 /* Parses YYYY-MM-DD, or a date such as "1/10/2019" or "1 October 2019". Fails with IMPOSSIBLE_DATE,

@@ -586,3 +586,13 @@ safeguard_moment_end (const SafeguardMoment *moment)
 {
   return moment->has_time ? moment->instant : safeguard_day_number_to_instant (moment->day + 1) - 1;
 }
+
+guint
+safeguard_day_number_get_year (SafeguardDayNumber number)
+{
+  guint year, month, day;
+
+  safeguard_day_number_to_ymd (number, &year, &month, &day);
+
+  return year;
+}

@@ -60,3 +60,6 @@ void safeguard_understood_keep (SafeguardUnderstood *self, const char *said, con
 /* At this score or above, @name has all the words, or matches the initials. */
 #define SAFEGUARD_LIKENESS_ALL_WORDS 60
 guint safeguard_likeness (const char *word, const char *name);
+
+/* Turns "Children's Services" into "childrens-services". (transfer full) */
+char *safeguard_name_to_slug (const char *name);

@@ -810,3 +810,24 @@ safeguard_names_refuse_unsaid (SafeguardNames *self,
 {
   reject (self, word, "that name", code, subject, error);
 }
+
+char *
+safeguard_name_to_slug (const char *name)
+{
+  g_autofree char *plain = g_str_to_ascii (name, "C");
+  GString *id = g_string_new (NULL);
+  gboolean is_apart = FALSE;
+
+  for (const char *letter = plain; *letter != '\0'; letter++)
+    if (g_ascii_isalnum (*letter))
+      {
+        if (is_apart && id->len > 0)
+          g_string_append_c (id, '-');
+        g_string_append_c (id, g_ascii_tolower (*letter));
+        is_apart = FALSE;
+      }
+    else if (*letter != '\'')
+      is_apart = TRUE;
+
+  return g_string_free (id, FALSE);
+}

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <glib.h>
+#include <string.h>
 
 /* Frees *@place, and stores @text there. Takes @text. */
 static inline void
@@ -36,6 +37,45 @@ static inline gboolean
 safeguard_text_starts_alnum (const char *text)
 {
   return g_unichar_isalnum (g_utf8_get_char (text));
+}
+
+/* Skips ASCII white space. */
+static inline const char *
+safeguard_text_skip_spaces (const char *text)
+{
+  while (g_ascii_isspace (*text))
+    text++;
+
+  return text;
+}
+
+/* The next line feed, or @end if there is none. */
+static inline const char *
+safeguard_text_find_line_end (const char *text, const char *end)
+{
+  const char *feed = memchr (text, '\n', (gsize)(end - text));
+
+  return feed != NULL ? feed : end;
+}
+
+/* Each run of white space and control characters becomes one space, and the ends are trimmed.
+ * (transfer full) */
+static inline char *
+safeguard_text_make_line (const char *text)
+{
+  GString *line = g_string_new (NULL);
+
+  for (; *text != '\0'; text = g_utf8_next_char (text))
+    {
+      gunichar c = g_utf8_get_char (text);
+
+      if (!g_unichar_isspace (c) && !g_unichar_iscntrl (c))
+        g_string_append_unichar (line, c);
+      else if (line->len > 0 && line->str[line->len - 1] != ' ')
+        g_string_append_c (line, ' ');
+    }
+
+  return g_strchomp (g_string_free (line, FALSE));
 }
 
 static inline gboolean

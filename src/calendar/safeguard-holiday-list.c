@@ -6,6 +6,7 @@
 
 #include "safeguard-extract-private.h"
 #include "safeguard-issue-remedy-private.h"
+#include "safeguard-text-private.h"
 #include "safeguard-workbook-private.h"
 
 #include <string.h>
@@ -123,21 +124,9 @@ find_owner (const char *name, SafeguardDayNumber day)
 static char *
 clean_name (const char *name)
 {
-  GString *clean = g_string_new (NULL);
+  g_autofree char *line = safeguard_text_make_line (name);
 
-  for (const char *c = name; *c != '\0'; c = g_utf8_next_char (c))
-    {
-      gunichar letter = g_utf8_get_char (c);
-
-      if (!g_unichar_isspace (letter) && !g_unichar_iscntrl (letter))
-        g_string_append_unichar (clean, letter);
-      else if (clean->len > 0 && clean->str[clean->len - 1] != ' ')
-        g_string_append_c (clean, ' ');
-    }
-  if (clean->len == 0)
-    g_string_assign (clean, "Bank holiday");
-
-  return g_strchomp (g_string_free (clean, FALSE));
+  return g_strdup (*line != '\0' ? line : "Bank holiday");
 }
 
 void

@@ -29,16 +29,6 @@ typedef struct
   GArray *moves; /* SafeguardHolidayMove */
 } Taking;
 
-static guint
-year_of (SafeguardDayNumber day)
-{
-  guint year, month, day_of_month;
-
-  safeguard_day_number_to_ymd (day, &year, &month, &day_of_month);
-
-  return year;
-}
-
 static const SafeguardHoliday *
 current_at (const Taking *self, guint i)
 {
@@ -83,7 +73,8 @@ find_year (const Taking *self, guint year)
 static gboolean
 is_in_year (const Taking *self, guint i, guint year)
 {
-  return i < self->current->len && year_of (current_at (self, i)->day) == year;
+  return i < self->current->len
+         && safeguard_day_number_get_year (current_at (self, i)->day) == year;
 }
 
 /* --- names */
@@ -114,7 +105,7 @@ fold_name (const char *name)
 static int
 find_named (const Taking *self, const SafeguardListedHoliday *line)
 {
-  guint year = year_of (line->day);
+  guint year = safeguard_day_number_get_year (line->day);
   g_autofree char *name = line->name != NULL ? fold_name (line->name) : NULL;
 
   for (guint i = find_year (self, year); is_in_year (self, i, year); i++)
@@ -232,7 +223,7 @@ move (Taking *self, guint i, SafeguardListedHoliday *line)
   SafeguardHolidayMove to = {
       .name = g_strdup (line->name),
       .yearly = (guint)holiday->yearly,
-      .year = year_of (line->day),
+      .year = safeguard_day_number_get_year (line->day),
       .to = line->day,
       .published = line->published,
       .certain = TRUE,
@@ -272,7 +263,7 @@ match_days (Taking *self)
 static gboolean
 is_outdated (const Taking *self, const SafeguardListedHoliday *line)
 {
-  guint year = year_of (line->day);
+  guint year = safeguard_day_number_get_year (line->day);
 
   for (guint i = find_year (self, year); is_in_year (self, i, year); i++)
     {
@@ -299,7 +290,7 @@ find_day (const Taking *self, SafeguardDayNumber day)
 static int
 find_twice (const Taking *self, const SafeguardListedHoliday *line)
 {
-  guint year = year_of (line->day);
+  guint year = safeguard_day_number_get_year (line->day);
   g_autofree char *name = line->name != NULL ? fold_name (line->name) : NULL;
 
   for (guint i = find_year (self, year); name != NULL && is_in_year (self, i, year); i++)
@@ -348,7 +339,8 @@ take_move (Taking *self, SafeguardListedHoliday *line, gboolean is_holiday, GErr
     return reject_days (
         self, line, line->from,
         "both dates are already bank holidays (give each date in a range its own row)", error);
-  if (year_of (line->from) != year_of (line->day) || safeguard_day_number_weekday (line->day) > 5)
+  if (safeguard_day_number_get_year (line->from) != safeguard_day_number_get_year (line->day)
+      || safeguard_day_number_weekday (line->day) > 5)
     return reject_days (self, line, line->from,
                         "a bank holiday can only move to a weekday in the same year", error);
   if (!check_move (self, line, current_at (self, (guint)from), error))
@@ -440,7 +432,8 @@ find_instead (const Taking *self, const SafeguardHoliday *holiday)
       const SafeguardListedHoliday *line = line_at (self, i);
 
       if (self->left[i] && distance (line->day, holiday->day) < nearest
-          && year_of (line->day) == year_of (holiday->day))
+          && safeguard_day_number_get_year (line->day)
+                 == safeguard_day_number_get_year (holiday->day))
         {
           nearest = distance (line->day, holiday->day);
           found = (int)i;
@@ -520,7 +513,8 @@ compare_years (Taking *self, SafeguardHolidayLaw *law)
   gboolean has_year[SAFEGUARD_CALENDAR_LAST_YEAR - SAFEGUARD_CALENDAR_FIRST_YEAR + 1] = {FALSE};
 
   for (guint i = 0; i < self->list->holidays->len; i++)
-    has_year[year_of (line_at (self, i)->day) - SAFEGUARD_CALENDAR_FIRST_YEAR] = TRUE;
+    has_year[safeguard_day_number_get_year (line_at (self, i)->day) - SAFEGUARD_CALENDAR_FIRST_YEAR]
+        = TRUE;
   for (guint i = 0; i < G_N_ELEMENTS (has_year); i++)
     if (has_year[i])
       compare_year (self, law, SAFEGUARD_CALENDAR_FIRST_YEAR + i);

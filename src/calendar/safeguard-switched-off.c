@@ -32,16 +32,6 @@ off_new (const SafeguardSwitchedOff *rule)
   return self;
 }
 
-static gboolean
-stands (const GArray *sections, const char *id)
-{
-  for (guint i = 0; i < sections->len; i++)
-    if (strcmp (g_array_index (sections, SafeguardRule, i).id, id) == 0)
-      return TRUE;
-
-  return FALSE;
-}
-
 GPtrArray *
 safeguard_switched_off_list (const SafeguardLayers *layers, const GArray *sections)
 {
@@ -53,7 +43,8 @@ safeguard_switched_off_list (const SafeguardLayers *layers, const GArray *sectio
     {
       const SafeguardSwitchedOff *rule = &g_array_index (rules, SafeguardSwitchedOff, i - 1);
 
-      if (g_strcmp0 (rule->section, "timescales") == 0 && !stands (sections, rule->id)
+      if (g_strcmp0 (rule->section, "timescales") == 0
+          && safeguard_rules_find (sections, rule->id) == NULL
           && safeguard_switched_off_find (off, rule->id) == NULL)
         g_ptr_array_add (off, off_new (rule));
     }

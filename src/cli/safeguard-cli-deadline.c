@@ -7,15 +7,7 @@
 JsonObject *
 safeguard_cli_find_finding (JsonObject *answer, const char *code)
 {
-  for (guint i = 0; i < safeguard_json_length (answer, "findings"); i++)
-    {
-      JsonObject *finding = safeguard_json_element (answer, "findings", i);
-
-      if (g_strcmp0 (safeguard_json_text (finding, "code"), code) == 0)
-        return finding;
-    }
-
-  return NULL;
+  return safeguard_json_find (answer, "findings", "code", code);
 }
 
 void

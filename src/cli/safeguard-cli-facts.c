@@ -73,13 +73,7 @@ safeguard_cli_facts_update (SafeguardCliFacts *self, JsonObject *change)
 static gboolean
 is_open_question (JsonObject *answer, const char *fact)
 {
-  for (guint i = 0; i < safeguard_json_length (answer, "questions"); i++)
-    if (g_strcmp0 (safeguard_json_text (safeguard_json_element (answer, "questions", i), "fact"),
-                   fact)
-        == 0)
-      return TRUE;
-
-  return FALSE;
+  return safeguard_json_find (answer, "questions", "fact", fact) != NULL;
 }
 
 /* The first field of @form that has not been asked and is still needed, or NULL. With @or_fixed,

@@ -73,16 +73,6 @@ print_table (JsonObject *table, SafeguardPage *page)
   safeguard_page_list (page, safeguard_json_text (table, "title"), columns, table, "rows");
 }
 
-static JsonObject *
-find_table (JsonObject *answer, const char *id)
-{
-  for (guint i = 0; i < safeguard_json_length (answer, "tables"); i++)
-    if (g_str_equal (safeguard_json_text (safeguard_json_element (answer, "tables", i), "id"), id))
-      return safeguard_json_element (answer, "tables", i);
-
-  return NULL;
-}
-
 static void
 print_rows (JsonObject *summary, SafeguardPage *page)
 {
@@ -114,8 +104,8 @@ static void
 print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
   JsonObject *summary = safeguard_json_object (answer, "summary");
-  JsonObject *shares = find_table (answer, "shares");
-  JsonObject *recent = find_table (answer, "recent-contributions");
+  JsonObject *shares = safeguard_json_find (answer, "tables", "id", "shares");
+  JsonObject *recent = safeguard_json_find (answer, "tables", "id", "recent-contributions");
 
   if (page->text->len > 0)
     safeguard_page_break (page);

@@ -91,6 +91,10 @@ gboolean safeguard_json_boolean (JsonObject *object, const char *name);
 JsonObject *safeguard_json_object (JsonObject *object, const char *name);
 guint safeguard_json_length (JsonObject *object, const char *name);
 JsonObject *safeguard_json_element (JsonObject *object, const char *name, guint position);
+/* The first object in a list whose @member is @value, or NULL. */
+JsonObject *
+safeguard_json_find (JsonObject *owner, const char *list, const char *member, const char *value);
+gboolean safeguard_json_list_has (JsonObject *owner, const char *list, const char *text);
 /* Adds the objects of a list to @rows. */
 void safeguard_json_add_elements (GPtrArray *rows, JsonObject *object, const char *name);
 /* "4.5", "4"; (transfer full) (nullable) */

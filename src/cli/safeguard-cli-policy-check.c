@@ -7,6 +7,7 @@
 #include "safeguard-compare-private.h"
 #include "safeguard-glib-private.h"
 #include "safeguard-request-private.h"
+#include "safeguard-text-private.h"
 
 static struct
 {
@@ -228,13 +229,6 @@ add_folder (GPtrArray *files, const char *path)
   g_ptr_array_extend_and_steal (files, g_steal_pointer (&found));
 }
 
-/* A glob names the scenarios beside their packs, which are the same pack. */
-static gboolean
-is_there (GPtrArray *files, const char *path)
-{
-  return g_ptr_array_find_with_equal_func (files, path, g_str_equal, NULL);
-}
-
 static GPtrArray *
 files_of (char **arguments)
 {
@@ -243,7 +237,7 @@ files_of (char **arguments)
   for (guint i = 0; arguments[i] != NULL; i++)
     if (g_file_test (arguments[i], G_FILE_TEST_IS_DIR))
       add_folder (files, arguments[i]);
-    else if (!is_there (files, arguments[i]))
+    else if (!safeguard_texts_contain (files, arguments[i]))
       g_ptr_array_add (files, g_strdup (arguments[i]));
 
   return files;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Asks for finance's totals, which the yearly report checks its money against. */
 #include "safeguard-cli-year-private.h"
+#include "safeguard-cli-questions-private.h"
 
 #include <string.h>
 
@@ -53,16 +54,6 @@ safeguard_cli_report_print_totals (SafeguardPage *page, SafeguardResponse *respo
                                  safeguard_cli_get_cell (totals, row, "line"));
     }
   print_differences (page, totals, mapping);
-}
-
-static void
-print_paragraph (const char *text)
-{
-  SafeguardPage page;
-
-  safeguard_page_open (&page, stdout);
-  safeguard_page_paragraph (&page, SAFEGUARD_TONE_STRONG, "", text);
-  safeguard_page_close (&page, stdout);
 }
 
 /* The library reads the amount, and reports the line if it cannot. */
@@ -123,7 +114,8 @@ safeguard_cli_report_ask_totals (SafeguardResponse *response, GHashTable *asked)
       if (!g_hash_table_add (asked, g_strdup (question)))
         continue;
       if (difference != NULL || n_new++ == 0)
-        print_paragraph (difference != NULL ? difference : WHICH_TOTALS);
+        safeguard_cli_say (SAFEGUARD_TONE_STRONG, "", "%s",
+                           difference != NULL ? difference : WHICH_TOTALS);
 
       g_autofree char *line = ask_total (totals, row, &replaced);
 

@@ -7,18 +7,6 @@
 #define MIN_NUMBER 100
 #define MIN_LONG_NUMBER 100000000
 
-/* The first object in a list whose @member is @value, or NULL. */
-static JsonObject *
-find_in (JsonObject *owner, const char *list, const char *member, const char *value)
-{
-  for (guint i = 0; value != NULL && i < safeguard_json_length (owner, list); i++)
-    if (g_strcmp0 (safeguard_json_text (safeguard_json_element (owner, list, i), member), value)
-        == 0)
-      return safeguard_json_element (owner, list, i);
-
-  return NULL;
-}
-
 static gboolean
 has_state (JsonObject *item, const char *state)
 {
@@ -34,7 +22,7 @@ is_open (JsonObject *item)
 static JsonObject *
 find_item (JsonObject *answer, const char *id)
 {
-  return find_in (answer, "checklist", "id", id);
+  return safeguard_json_find (answer, "checklist", "id", id);
 }
 
 static gboolean
@@ -173,7 +161,7 @@ safeguard_cli_is_position_unsafe (JsonObject *answer,
 {
   return number > 1 && number < MIN_NUMBER && safeguard_json_text (task, "due") != NULL
          && !safeguard_json_boolean (task, "suggested")
-         && find_in (answer, "checklist", "ended_by", last_event) != NULL;
+         && safeguard_json_find (answer, "checklist", "ended_by", last_event) != NULL;
 }
 
 JsonObject *
@@ -201,8 +189,8 @@ safeguard_cli_find_task (JsonObject *answer, guint64 number)
 gboolean
 safeguard_cli_choose_outcome (JsonObject *answer, JsonObject *task, const char *act)
 {
-  JsonObject *outcome = find_in (safeguard_json_object (answer, "outcomes"),
-                                 safeguard_json_text (task, "id"), "act", act);
+  JsonObject *outcome = safeguard_json_find (safeguard_json_object (answer, "outcomes"),
+                                             safeguard_json_text (task, "id"), "act", act);
 
   if (outcome == NULL)
     return FALSE;
@@ -228,19 +216,6 @@ safeguard_cli_list_outcomes (JsonObject *answer, JsonObject *task)
   return g_string_free (text, text->len == 0);
 }
 
-static gboolean
-is_for_task (JsonObject *step, const char *id)
-{
-  for (guint i = 0; i < safeguard_json_length (step, "checklist_ids"); i++)
-    if (g_strcmp0 (
-            json_array_get_string_element (json_object_get_array_member (step, "checklist_ids"), i),
-            id)
-        == 0)
-      return TRUE;
-
-  return FALSE;
-}
-
 JsonObject *
 safeguard_cli_find_step (JsonObject *answer, const char *type, JsonObject *task)
 {
@@ -251,26 +226,19 @@ safeguard_cli_find_step (JsonObject *answer, const char *type, JsonObject *task)
       JsonObject *step = safeguard_json_element (result, "next_steps", i);
 
       if (g_strcmp0 (safeguard_json_text (step, "act"), type) == 0
-          && is_for_task (step, safeguard_json_text (task, "id")))
+          && safeguard_json_list_has (step, "checklist_ids", safeguard_json_text (task, "id")))
         return step;
     }
 
-  return find_in (result, "next_steps", "act", type);
+  return safeguard_json_find (result, "next_steps", "act", type);
 }
 
 static gboolean
 requires_field (JsonObject *answer, JsonObject *task, const char *act, const char *name)
 {
-  JsonObject *schema
-      = safeguard_json_object (safeguard_cli_find_step (answer, act, task), "schema");
+  JsonObject *step = safeguard_cli_find_step (answer, act, task);
 
-  for (guint i = 0; i < safeguard_json_length (schema, "required"); i++)
-    if (g_str_equal (
-            json_array_get_string_element (json_object_get_array_member (schema, "required"), i),
-            name))
-      return TRUE;
-
-  return FALSE;
+  return safeguard_json_list_has (safeguard_json_object (step, "schema"), "required", name);
 }
 
 gboolean

@@ -40,6 +40,11 @@ gboolean safeguard_facts_is_known (const SafeguardFacts *self, guint fact);
 /* The first known fact from @fact on, or the number of facts. */
 guint safeguard_facts_find_known (const SafeguardFacts *self, guint fact);
 SafeguardTruth safeguard_facts_get_flag (const SafeguardFacts *self, guint fact);
+/* Whether the vocabulary has a flag called @id, and it is present. */
+gboolean safeguard_facts_is_present (const SafeguardFacts *self, const char *id);
+/* FALSE unless the fact called @id is a known number. A local pack may make it a choice of bands.
+ */
+gboolean safeguard_facts_get_number (const SafeguardFacts *self, const char *id, gint64 *out);
 /* FALSE if unknown. A choice's value is its index. */
 gboolean safeguard_facts_get_value (const SafeguardFacts *self, guint fact, gint64 *value);
 /* "present", "absent", "unknown", "12", "0-1". (transfer full) */

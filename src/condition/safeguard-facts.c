@@ -937,3 +937,23 @@ safeguard_vocabulary_set_allows_reading (SafeguardVocabulary *self, gboolean all
 {
   self->forbids_reading = !allows;
 }
+
+gboolean
+safeguard_facts_is_present (const SafeguardFacts *self, const char *id)
+{
+  int fact = safeguard_vocabulary_find (safeguard_facts_get_vocabulary (self), id);
+
+  return fact != SAFEGUARD_NO_FACT
+         && safeguard_facts_get_flag (self, (guint)fact) == SAFEGUARD_TRUTH_PRESENT;
+}
+
+gboolean
+safeguard_facts_get_number (const SafeguardFacts *self, const char *id, gint64 *out)
+{
+  const SafeguardVocabulary *vocabulary = safeguard_facts_get_vocabulary (self);
+  int fact = safeguard_vocabulary_find (vocabulary, id);
+
+  return fact != SAFEGUARD_NO_FACT
+         && safeguard_vocabulary_get_fact (vocabulary, (guint)fact)->type == SAFEGUARD_FACT_NUMBER
+         && safeguard_facts_get_value (self, (guint)fact, out);
+}

@@ -9,6 +9,7 @@
 #include "safeguard-governance-private.h"
 #include "safeguard-organisation-private.h"
 #include "safeguard-places-private.h"
+#include "safeguard-text-private.h"
 #include "safeguard-tokens-private.h"
 
 /* Anything longer before a bracket is more than one person's name. */
@@ -300,25 +301,6 @@ set_name (SafeguardOwners *self, const char *text, SafeguardOwnerFlags flags)
         = flags & SAFEGUARD_OWNER_TYPED ? safeguard_actions_make_line (text) : g_strdup (text);
 }
 
-/* Any run of spaces or line breaks counts as one space. (transfer full) */
-static char *
-tidy_spaces (const char *text)
-{
-  GString *line = g_string_new (NULL);
-
-  for (; *text != '\0'; text = g_utf8_next_char (text))
-    {
-      gunichar c = g_utf8_get_char (text);
-
-      if (!g_unichar_isspace (c) && !g_unichar_iscntrl (c))
-        g_string_append_unichar (line, c);
-      else if (line->len > 0 && line->str[line->len - 1] != ' ')
-        g_string_append_c (line, ' ');
-    }
-
-  return g_strchomp (g_string_free (line, FALSE));
-}
-
 /* (transfer full) */
 static SafeguardOwners *
 read_owners (Reading reading, const char *text)
@@ -330,7 +312,7 @@ read_owners (Reading reading, const char *text)
   reading.added = added;
   self->actors
       = reading.governance != NULL ? safeguard_actors_ref (reading.governance->actors) : NULL;
-  self->text = tidy_spaces (text);
+  self->text = safeguard_text_make_line (text);
   self->parts = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_organisation_unref);
   self->found = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_organisation_unref);
   self->exact = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_organisation_unref);

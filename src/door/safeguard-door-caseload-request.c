@@ -32,16 +32,6 @@ report (const SafeguardNode *node, SafeguardIssueLog *log, const SafeguardCaselo
     reject (node, log, problem->message, problem->remedy);
 }
 
-static gboolean
-read_flag (const SafeguardNode *root, const char *key, SafeguardIssueLog *log)
-{
-  gboolean value = FALSE;
-
-  safeguard_node_as_boolean (safeguard_node_get (root, key), log, &value);
-
-  return value;
-}
-
 /* Replaces the usual message, which only gives a range, with @expected. */
 static gboolean
 read_number (const SafeguardNode *node,
@@ -158,9 +148,9 @@ read_counting (SafeguardCaseloadRequest *self, const SafeguardNode *root, Safegu
   self->said.area = safeguard_node_as_text (safeguard_node_get (root, "policy"), log);
   safeguard_node_as_day (safeguard_node_get (root, "on"), log, &self->said.today);
   self->has_at = safeguard_node_as_moment (safeguard_node_get (root, "at"), log, &self->at);
-  self->future = read_flag (root, "future", log);
+  self->future = safeguard_node_get_flag (root, "future", log);
   read_periods (self, safeguard_node_get (root, "period"), log);
-  self->said.rolling = read_flag (root, "rolling", log);
+  self->said.rolling = safeguard_node_get_flag (root, "rolling", log);
   read_number (safeguard_node_get (root, "population"), 1,
                "the number of children who live in the area, such as 62500", log, &population);
   self->said.population = (guint)population;
@@ -171,7 +161,7 @@ static guint
 read_threshold (const SafeguardNode *root, SafeguardIssueLog *log)
 {
   const SafeguardNode *node = safeguard_node_get (root, "threshold");
-  gboolean publish = read_flag (root, "publish", log);
+  gboolean publish = safeguard_node_get_flag (root, "publish", log);
   gint64 threshold = SAFEGUARD_DEFAULT_THRESHOLD;
 
   if (read_number (node, 2, "the smallest number to publish, which must be 2 or more", log,
@@ -222,7 +212,7 @@ read_list_flag (const SafeguardCaseloadRequest *self,
                 const char *key,
                 SafeguardIssueLog *log)
 {
-  gboolean value = read_flag (root, key, log);
+  gboolean value = safeguard_node_get_flag (root, key, log);
 
   if (value)
     report (safeguard_node_get (root, key), log, safeguard_caseload_request_check_list (self));
@@ -267,8 +257,8 @@ read_csv (SafeguardCaseloadRequest *self, const SafeguardNode *node, SafeguardIs
 static void
 read_trend (SafeguardCaseloadRequest *self, const SafeguardNode *root, SafeguardIssueLog *log)
 {
-  self->trend = read_flag (root, "trend", log);
-  self->html = read_flag (root, "html", log);
+  self->trend = safeguard_node_get_flag (root, "trend", log);
+  self->html = safeguard_node_get_flag (root, "html", log);
   if (self->trend && self->is_list)
     reject (safeguard_node_get (root, "trend"), log, "a trend shows the months of one period",
             "Give one period that covers all the months, such as 2024-04..2025-09.");
@@ -285,12 +275,12 @@ read_outputs (SafeguardCaseloadRequest *self, const SafeguardNode *root, Safegua
   safeguard_node_as_integer (safeguard_node_get (root, "rows"), 0, G_MAXINT, log, &self->max_rows);
   self->tables.measure = read_measure (measure, log);
   self->tables.threshold = read_threshold (root, log);
-  self->deadlines = read_flag (root, "deadlines", log);
+  self->deadlines = safeguard_node_get_flag (root, "deadlines", log);
   if (self->tables.threshold > 0 && self->tables.measure != SAFEGUARD_MEASURE_N)
     report (measure, log, &names_children);
   if (self->tables.threshold > 0 && self->deadlines)
     report (safeguard_node_get (root, "deadlines"), log, &names_children);
-  self->workbook = read_flag (root, "workbook", log);
+  self->workbook = safeguard_node_get_flag (root, "workbook", log);
   self->ics = read_list_flag (self, root, "ics", log);
   self->jsonl = read_list_flag (self, root, "jsonl", log);
   read_svg (self, safeguard_node_get (root, "svg"), log);

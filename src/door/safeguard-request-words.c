@@ -95,8 +95,7 @@ write_taken (const SafeguardTaken *taken, SafeguardJson *builder)
   safeguard_json_add_text (builder, "for", taken->meaning->name);
   safeguard_json_add_text (builder, "fact", taken->meaning->fact);
   safeguard_json_add_text (builder, "said", said[taken->said]);
-  if (taken->or_else != NULL)
-    safeguard_json_add_text (builder, "or_else", taken->or_else);
+  safeguard_json_add_optional_text (builder, "or_else", taken->or_else);
   safeguard_json_end_object (builder);
 }
 

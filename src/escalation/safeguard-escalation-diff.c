@@ -5,12 +5,6 @@
 
 #include <string.h>
 
-static char *
-holds (gconstpointer ladder, guint index)
-{
-  return g_strdup (safeguard_phrase ("is-yes"));
-}
-
 static GListModel *
 cite (gconstpointer ladder, guint index)
 {
@@ -34,8 +28,10 @@ compare_coverage (const SafeguardLadder *first,
                   const SafeguardComparedRule *rule,
                   SafeguardDifferences *out)
 {
-  const SafeguardCitedTable one = {{first->when, holds, first}, cite, safeguard_phrase ("is-no")};
-  const SafeguardCitedTable two = {{second->when, holds, second}, cite, safeguard_phrase ("is-no")};
+  const SafeguardCitedTable one
+      = {{first->when, safeguard_differences_answer_yes, first}, cite, safeguard_phrase ("is-no")};
+  const SafeguardCitedTable two = {
+      {second->when, safeguard_differences_answer_yes, second}, cite, safeguard_phrase ("is-no")};
   GListModel *const citations[2] = {cite (first, 0), cite (second, 0)};
   g_autofree char *first_covers = covers_text (first);
   g_autofree char *second_covers = covers_text (second);

@@ -91,7 +91,7 @@ find_slot (const char *text, const char *end, Slot *slot)
       else if ((next = safeguard_scan_again (from, end)) == NULL)
         {
           slot->end = from;
-          return safeguard_scan_blank (safeguard_scan_line (from, end), end) == end;
+          return safeguard_scan_blank (safeguard_text_find_line_end (from, end), end) == end;
         }
     }
 
@@ -102,7 +102,7 @@ find_slot (const char *text, const char *end, Slot *slot)
 static const char *
 line_end_of (const char *text, const char *end)
 {
-  const char *line = safeguard_scan_line (text, end);
+  const char *line = safeguard_text_find_line_end (text, end);
 
   return line < end && line > text && line[-1] == '\r' ? "\r\n" : "\n";
 }

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <glib.h>
+#include "safeguard-text-private.h"
 
 /* The state of a scan, one character at a time. */
 typedef struct
@@ -19,7 +20,6 @@ typedef struct
 gboolean safeguard_scan_step (SafeguardScan *scan, char letter);
 /* Skips spaces, commas and the byte order marks of appended files. */
 const char *safeguard_scan_blank (const char *c, const char *end);
-const char *safeguard_scan_line (const char *c, const char *end);
 /* The position after the map that starts at @from, or NULL if it is not closed. */
 const char *safeguard_scan_end (const char *from, const char *end);
 /* The same, but gives up on nesting deeper than any event's, unless it ends on the same line.

@@ -17,14 +17,6 @@ safeguard_scan_blank (const char *c, const char *end)
   return c;
 }
 
-const char *
-safeguard_scan_line (const char *c, const char *end)
-{
-  const char *found = memchr (c, '\n', (gsize)(end - c));
-
-  return found != NULL ? found : end;
-}
-
 static inline gboolean
 step (SafeguardScan *scan, char letter)
 {
@@ -92,7 +84,7 @@ safeguard_scan_event (const char *from, const char *end)
 {
   const char *to = find_end (from, end, SAFEGUARD_DOCUMENT_MAX_DEPTH);
 
-  return to != NULL ? to : find_end (from, safeguard_scan_line (from, end), G_MAXUINT);
+  return to != NULL ? to : find_end (from, safeguard_text_find_line_end (from, end), G_MAXUINT);
 }
 
 /* Whether the key of the list at @list shows that it has the fund's events. */
@@ -136,7 +128,7 @@ safeguard_scan_events (const char *from, const char *end)
 const char *
 safeguard_scan_again (const char *cut, const char *end)
 {
-  const char *line = safeguard_scan_line (cut, end);
+  const char *line = safeguard_text_find_line_end (cut, end);
   const char *last = line;
   const char *next = safeguard_scan_blank (line, end);
 

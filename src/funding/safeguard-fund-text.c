@@ -195,7 +195,8 @@ static gboolean
 is_cut (const SafeguardFundText *self, const char *from)
 {
   return self->has_parts && self->opened == NULL && self->end - from <= MAX_PART
-         && safeguard_scan_blank (safeguard_scan_line (from, self->end), self->end) == self->end;
+         && safeguard_scan_blank (safeguard_text_find_line_end (from, self->end), self->end)
+                == self->end;
 }
 
 /* Reports and skips an incomplete line. Reading continues at @next. */
@@ -234,7 +235,7 @@ reject_unclosed (SafeguardFundText *self, const char *from, GError **error)
   /* It is nested too deeply, which the parser will report. */
   if (to != NULL && to - from <= MAX_PART)
     return take (self, from, to, &part, error);
-  if (is_too_large (self, from) || safeguard_scan_line (from, self->end) - from > MAX_PART)
+  if (is_too_large (self, from) || safeguard_text_find_line_end (from, self->end) - from > MAX_PART)
     return reject (self, from, SAFEGUARD_ERROR_TOO_LARGE, "an event is larger than 8 MiB", error);
 
   return reject (self, from, SAFEGUARD_ERROR_MALFORMED_TEXT,
@@ -260,7 +261,8 @@ append_blank (GString *text, const char *from, const char *to)
 {
   const char *line = from;
 
-  for (const char *c = safeguard_scan_line (from, to); c < to; c = safeguard_scan_line (c + 1, to))
+  for (const char *c = safeguard_text_find_line_end (from, to); c < to;
+       c = safeguard_text_find_line_end (c + 1, to))
     {
       g_string_append_c (text, '\n');
       line = c + 1;

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-division-private.h"
+#include "safeguard-compare-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-policy-difference-private.h"
 
@@ -134,21 +135,15 @@ append_division (GString *text, const SafeguardDivision *division)
     }
 }
 
-static int
-compare_years (gconstpointer a, gconstpointer b)
-{
-  return GPOINTER_TO_INT (a) - GPOINTER_TO_INT (b);
-}
-
 /* How a sum is divided, whatever the order in which the pack lists who pays; then the years in
  * which it is divided otherwise. */
 static char *
 shares_text (const SafeguardFunding *self)
 {
   g_autoptr (GString) text = g_string_new (NULL);
-  g_autoptr (GList) years = self->years != NULL
-                                ? g_list_sort (g_hash_table_get_keys (self->years), compare_years)
-                                : NULL;
+  g_autoptr (GList) years = self->years != NULL ? g_list_sort (g_hash_table_get_keys (self->years),
+                                                               safeguard_compare_int_pointers)
+                                                : NULL;
 
   if (self->division != NULL)
     append_division (text, self->division);

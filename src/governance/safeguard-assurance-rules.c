@@ -241,18 +241,7 @@ safeguard_assurance_rules_check_policy (const SafeguardAssuranceRules *self,
                                         const SafeguardAssuranceRules *own,
                                         GError **error)
 {
-  if (self == own
-      || strcmp (safeguard_layers_get_digest (own->layers),
-                 safeguard_layers_get_digest (self->layers))
-             == 0)
-    return TRUE;
-
-  safeguard_error_set (
-      error, SAFEGUARD_ERROR_OTHER_POLICY, NULL, NULL,
-      "the record was created for the policy for %s (%s), not the policy for %s (%s)",
-      safeguard_layers_get_area (own->layers), safeguard_layers_get_edition (own->layers),
-      safeguard_layers_get_area (self->layers), safeguard_layers_get_edition (self->layers));
-  return FALSE;
+  return safeguard_layers_check_same (self->layers, own->layers, error);
 }
 
 gboolean

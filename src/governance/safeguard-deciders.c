@@ -380,8 +380,7 @@ safeguard_deciders_write (SafeguardGovernance *self,
   safeguard_json_add_text (builder, "matter", matter);
   safeguard_json_add_text (builder, "name", name);
   safeguard_json_add_text (builder, "says", says);
-  if (matched != NULL)
-    safeguard_json_add_text (builder, "matched", matched);
+  safeguard_json_add_optional_text (builder, "matched", matched);
   safeguard_json_begin_list (builder, "acts");
   for (guint i = 0; i < acts->len; i++)
     write_act (&asked, g_ptr_array_index (acts, i), builder);

@@ -904,10 +904,8 @@ write_who (const Who *who, SafeguardJson *builder)
   safeguard_json_add_text (builder, "name", name_of (self, who->id));
   safeguard_json_add_text (builder, "kind", kind_of (who));
   safeguard_json_add_text (builder, "says", says);
-  if (who->asked != NULL)
-    safeguard_json_add_text (builder, "asked", who->asked);
-  if (who->matched != NULL)
-    safeguard_json_add_text (builder, "matched", who->matched);
+  safeguard_json_add_optional_text (builder, "asked", who->asked);
+  safeguard_json_add_optional_text (builder, "matched", who->matched);
   safeguard_json_add_text (builder, "note", find_note (who));
   if (who->body != NULL)
     write_body (who, builder);

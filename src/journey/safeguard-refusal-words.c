@@ -17,19 +17,9 @@ get_refusals (void)
 }
 
 static gboolean
-has_word (const SafeguardNode *list, const char *word)
-{
-  SAFEGUARD_NODE_FOREACH (item, list)
-    if (g_strcmp0 (item->text, word) == 0)
-      return TRUE;
-
-  return FALSE;
-}
-
-static gboolean
 is_listed (const char *list, const char *word)
 {
-  return has_word (safeguard_node_get (get_refusals (), list), word);
+  return safeguard_node_list_has (safeguard_node_get (get_refusals (), list), word);
 }
 
 /* The word that makes the first of @words a refusal, or NULL. It is "declined" itself, or "down" in
@@ -46,7 +36,7 @@ find_refusal (char **words)
 
       if (is_listed ("joins", *word))
         break;
-      if (has_word (endings, *word) && (word == words + 1 || follows_object))
+      if (safeguard_node_list_has (endings, *word) && (word == words + 1 || follows_object))
         return *word;
     }
 

@@ -249,9 +249,9 @@ safeguard_link_offer_to_sibling (SafeguardLink *self,
   gboolean has_harm
       = is_harm (get_type (self, safeguard_linked_record_get_current (self->source, entry)));
 
-  SAFEGUARD_CASEWORK_FOREACH (value, fields)
+  SAFEGUARD_NODE_FOREACH (value, fields)
     has_harm |= read_answer (value) == 1 && is_harm (value->key);
-  SAFEGUARD_CASEWORK_FOREACH (id, safeguard_node_get (fields, INDICATORS))
+  SAFEGUARD_NODE_FOREACH (id, safeguard_node_get (fields, INDICATORS))
     {
       const SafeguardTopicRow *row = find_indicator (self->source, id);
 
@@ -297,10 +297,10 @@ safeguard_link_offer_known_part (SafeguardLink *self, SafeguardOffer *report, GP
       return offer;
     }
   write_if_known (self, offer, SAFEGUARD_FACT_ANY_SIGN, written);
-  SAFEGUARD_CASEWORK_FOREACH (value, fields)
+  SAFEGUARD_NODE_FOREACH (value, fields)
     if (read_answer (value) == 1)
       write_if_known (self, offer, value->key, written);
-  SAFEGUARD_CASEWORK_FOREACH (id, safeguard_node_get (fields, INDICATORS))
+  SAFEGUARD_NODE_FOREACH (id, safeguard_node_get (fields, INDICATORS))
     if (find_indicator (self->target, id) != NULL)
       g_ptr_array_add (indicators, (gpointer)id->text);
     else if (find_indicator (self->source, id) != NULL)

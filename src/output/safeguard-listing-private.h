@@ -84,6 +84,10 @@ char *safeguard_listing_say_number (double number, SafeguardColumnType type);
 /* {"id", "title", "columns": [{"id", "heading", "type"}], "rows": [{COLUMN-ID: VALUE}]}; types are
  * "text", "day", "count", "number", "percent" and "pence". */
 void safeguard_listing_write (const SafeguardListing *self, SafeguardJson *builder);
+/* Only the rows, as the member @name. */
+void safeguard_listing_write_rows (const SafeguardListing *self,
+                                   const char *name,
+                                   SafeguardJson *builder);
 /* Adds the same "columns" member to a table whose rows the caller writes. */
 void safeguard_listing_write_columns (const SafeguardListingColumn *columns,
                                       guint n_columns,

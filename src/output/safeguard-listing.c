@@ -354,13 +354,11 @@ safeguard_listing_write_columns (const SafeguardListingColumn *columns,
 }
 
 void
-safeguard_listing_write (const SafeguardListing *self, SafeguardJson *builder)
+safeguard_listing_write_rows (const SafeguardListing *self,
+                              const char *name,
+                              SafeguardJson *builder)
 {
-  safeguard_json_begin_object (builder);
-  safeguard_json_add_text (builder, "id", self->id);
-  safeguard_json_add_text (builder, "title", self->title);
-  safeguard_listing_write_columns (COLUMN (self, 0), self->columns->len, builder);
-  safeguard_json_begin_list (builder, "rows");
+  safeguard_json_begin_list (builder, name);
   for (guint row = 0; row < safeguard_listing_get_n_rows (self); row++)
     {
       safeguard_json_begin_object (builder);
@@ -369,6 +367,16 @@ safeguard_listing_write (const SafeguardListing *self, SafeguardJson *builder)
       safeguard_json_end_object (builder);
     }
   safeguard_json_end_array (builder);
+}
+
+void
+safeguard_listing_write (const SafeguardListing *self, SafeguardJson *builder)
+{
+  safeguard_json_begin_object (builder);
+  safeguard_json_add_text (builder, "id", self->id);
+  safeguard_json_add_text (builder, "title", self->title);
+  safeguard_listing_write_columns (COLUMN (self, 0), self->columns->len, builder);
+  safeguard_listing_write_rows (self, "rows", builder);
   safeguard_json_end_object (builder);
 }
 

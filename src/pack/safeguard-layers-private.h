@@ -57,6 +57,10 @@ const char *const *safeguard_layers_get_ids (const SafeguardLayers *self);
 const char *const *safeguard_layers_get_missing (const SafeguardLayers *self);
 /* "sha256:..." over the layers' own digests. */
 const char *safeguard_layers_get_digest (const SafeguardLayers *self);
+/* Fails with OTHER_POLICY if a record was made for different layers. */
+gboolean safeguard_layers_check_same (const SafeguardLayers *self,
+                                      const SafeguardLayers *of_record,
+                                      GError **error);
 guint safeguard_layers_get_n_packs (const SafeguardLayers *self);
 SafeguardPack *safeguard_layers_get_pack (const SafeguardLayers *self, guint layer);
 /* The newer edition that carries over this guidance unchecked. NULL for current guidance, and for a
@@ -69,6 +73,10 @@ SafeguardPack *safeguard_layers_find_unchecked (const SafeguardLayers *self,
  * layer that has it; a rule with `off:` is left out. (transfer full): GArray of SafeguardRule. */
 GArray *
 safeguard_layers_collect (const SafeguardLayers *self, const char *section, SafeguardIssueLog *log);
+/* The rule called @id in such an array, or NULL. */
+const SafeguardRule *safeguard_rules_find (const GArray *rules, const char *id);
+/* The id there that @id may be a misspelling of, or NULL. */
+const char *safeguard_rules_find_nearest (const GArray *rules, const char *id);
 /* Data that is read from the layers once, and shared by the results for every date. */
 typedef enum
 {

@@ -10,6 +10,7 @@
 #include "safeguard-json-private.h"
 #include "safeguard-layers-place-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-nearest-private.h"
 #include "safeguard-node-remedy-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-same-private.h"
@@ -883,4 +884,42 @@ const GPtrArray *
 safeguard_layers_get_resolved (const SafeguardLayers *self)
 {
   return self->resolved;
+}
+
+const SafeguardRule *
+safeguard_rules_find (const GArray *rules, const char *id)
+{
+  for (guint i = 0; i < rules->len; i++)
+    if (g_strcmp0 (g_array_index (rules, SafeguardRule, i).id, id) == 0)
+      return &g_array_index (rules, SafeguardRule, i);
+
+  return NULL;
+}
+
+const char *
+safeguard_rules_find_nearest (const GArray *rules, const char *id)
+{
+  g_autofree const char **ids = g_new0 (const char *, rules->len + 1);
+
+  for (guint i = 0; i < rules->len; i++)
+    ids[i] = g_array_index (rules, SafeguardRule, i).id;
+
+  return safeguard_nearest (id, ids);
+}
+
+gboolean
+safeguard_layers_check_same (const SafeguardLayers *self,
+                             const SafeguardLayers *of_record,
+                             GError **error)
+{
+  if (self == of_record
+      || strcmp (safeguard_layers_get_digest (self), safeguard_layers_get_digest (of_record)) == 0)
+    return TRUE;
+
+  safeguard_error_set (
+      error, SAFEGUARD_ERROR_OTHER_POLICY, NULL, NULL,
+      "the record was created for the policy for %s (%s), not the policy for %s (%s)",
+      safeguard_layers_get_area (of_record), safeguard_layers_get_edition (of_record),
+      safeguard_layers_get_area (self), safeguard_layers_get_edition (self));
+  return FALSE;
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-encoding-private.h"
+#include "safeguard-text-private.h"
 
 #define BLANKS " \t\r\n"
 
@@ -20,14 +21,6 @@ static const char *
 skip_mark (const char *text, const char *end)
 {
   return text + safeguard_encoding_measure_mark (text, (gsize)(end - text));
-}
-
-static const char *
-end_of_line (const char *from, const char *end)
-{
-  const char *feed = memchr (from, '\n', (gsize)(end - from));
-
-  return feed != NULL ? feed : end;
 }
 
 static gboolean
@@ -60,7 +53,7 @@ static gboolean
 are_lines (const char *text, const char *end)
 {
   const char *first = skip_blanks (skip_mark (text, end), end);
-  const char *stop = end_of_line (first, end);
+  const char *stop = safeguard_text_find_line_end (first, end);
   const char *next = skip_blanks (stop, end);
 
   return stop < end
@@ -139,7 +132,7 @@ safeguard_lines_next (SafeguardLines *self, GPtrArray *refused)
 {
   while (self->next < self->end)
     {
-      const char *line = self->next, *stop = end_of_line (line, self->end);
+      const char *line = self->next, *stop = safeguard_text_find_line_end (line, self->end);
       g_autoptr (GError) error = NULL;
       SafeguardDocument *record;
 

@@ -376,3 +376,13 @@ safeguard_node_as_texts (const SafeguardNode *node, SafeguardIssueLog *log)
 
   return good ? (const char **)g_ptr_array_steal (texts, NULL) : NULL;
 }
+
+gboolean
+safeguard_node_get_flag (const SafeguardNode *map, const char *key, SafeguardIssueLog *log)
+{
+  gboolean flag = FALSE;
+
+  safeguard_node_as_boolean (safeguard_node_get (map, key), log, &flag);
+
+  return flag;
+}

@@ -395,3 +395,13 @@ safeguard_node_complain_key_at (const SafeguardNode *node,
 
   complain (node, node->key != NULL, log, code, (int)severity, nearest, message, NULL);
 }
+
+gboolean
+safeguard_node_list_has (const SafeguardNode *list, const char *text)
+{
+  SAFEGUARD_NODE_FOREACH (item, list)
+    if (g_strcmp0 (item->text, text) == 0)
+      return TRUE;
+
+  return FALSE;
+}

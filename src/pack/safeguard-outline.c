@@ -12,16 +12,6 @@ find_process (const SafeguardNode *rule)
 }
 
 static gboolean
-is_listed (const SafeguardNode *listed, const SafeguardNode *act)
-{
-  SAFEGUARD_NODE_FOREACH (id, listed)
-    if (g_strcmp0 (id->text, act->key) == 0)
-      return TRUE;
-
-  return FALSE;
-}
-
-static gboolean
 is_task (const SafeguardNode *act)
 {
   return safeguard_node_get (act, "to-do") != NULL;
@@ -31,7 +21,7 @@ static gboolean
 has_suggested_task (const SafeguardNode *acts, const SafeguardNode *listed)
 {
   SAFEGUARD_NODE_FOREACH (act, acts)
-    if (is_task (act) && !is_listed (listed, act))
+    if (is_task (act) && !safeguard_node_list_has (listed, act->key))
       return TRUE;
 
   return FALSE;
@@ -54,7 +44,7 @@ safeguard_outline_is_suggestion (const SafeguardNode *rule, const SafeguardNode 
 
   if (acts == NULL)
     return FALSE;
-  if (rule->parent == acts && is_listed (listed, rule))
+  if (rule->parent == acts && safeguard_node_list_has (listed, rule->key))
     return FALSE;
 
   return has_suggested_task (acts, listed);

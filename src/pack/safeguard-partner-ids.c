@@ -13,17 +13,11 @@
 
 static const char *const usual[] = {COUNCIL, "health", "police"};
 
-/* The packs are not checked yet, so any node may be missing or of the wrong kind. */
-static const SafeguardNode *
-first_of (const SafeguardNode *node)
-{
-  return node != NULL ? node->first : NULL;
-}
-
 static gboolean
 has_text (const SafeguardNode *node, const char *text)
 {
-  for (const SafeguardNode *item = first_of (node); item != NULL; item = item->next)
+  for (const SafeguardNode *item = safeguard_node_first_child (node); item != NULL;
+       item = item->next)
     if (item->key == NULL && g_strcmp0 (item->text, text) == 0)
       return TRUE;
 
@@ -66,8 +60,8 @@ safeguard_partners_list (const SafeguardLayers *layers)
         g_hash_table_add (current, (char *)usual[i]);
       }
   for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
-    for (const SafeguardNode *actor
-         = first_of (safeguard_pack_find (safeguard_layers_get_pack (layers, i), "actors"));
+    for (const SafeguardNode *actor = safeguard_node_first_child (
+             safeguard_pack_find (safeguard_layers_get_pack (layers, i), "actors"));
          actor != NULL; actor = actor->next)
       {
         char *id = (char *)safeguard_rule_get_id (actor);
@@ -116,7 +110,8 @@ find_council (const SafeguardNode *actors, const char *area, const SafeguardCoun
 {
   g_autofree char *usual_id = g_strconcat (area, "-council", NULL);
 
-  for (const SafeguardNode *actor = first_of (actors); actor != NULL; actor = actor->next)
+  for (const SafeguardNode *actor = safeguard_node_first_child (actors); actor != NULL;
+       actor = actor->next)
     {
       const char *id = safeguard_rule_get_id (actor);
       const char *council = safeguard_node_say (actor, "council");
@@ -429,9 +424,10 @@ fit_votes (const Expansion *self, const SafeguardNode *root)
       = safeguard_node_get (safeguard_node_get (root, "governance"), "votes");
   const char *own = find_own_council (self);
 
-  for (const SafeguardNode *vote = first_of (votes); own != NULL && vote != NULL; vote = vote->next)
-    for (const SafeguardNode *row = first_of (safeguard_node_get (vote, "rows")); row != NULL;
-         row = row->next)
+  for (const SafeguardNode *vote = safeguard_node_first_child (votes); own != NULL && vote != NULL;
+       vote = vote->next)
+    for (const SafeguardNode *row = safeguard_node_first_child (safeguard_node_get (vote, "rows"));
+         row != NULL; row = row->next)
       if (safeguard_node_get (vote, "duty") != NULL && row->document == root->document)
         fit_vote_row (self, row, own);
 }

@@ -88,11 +88,7 @@ get_limit_text (const SafeguardNode *item)
 static gboolean
 is_optional (const SafeguardNode *item)
 {
-  gboolean optional = FALSE;
-
-  safeguard_node_as_boolean (safeguard_node_get (get_options (item), "optional"), NULL, &optional);
-
-  return optional;
+  return safeguard_node_get_flag (get_options (item), "optional", NULL);
 }
 
 /* The first stage after @item that is not optional. If there is none, @item can decide. */

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "safeguard-beside-private.h"
+#include "safeguard-names-private.h"
 #include "safeguard-node-remedy-private.h"
 
 #define MAX_SHORT_FORMS 500
@@ -73,24 +74,9 @@ safeguard_short_find_model (SafeguardShort *self, const char *path)
 char *
 safeguard_short_make_id (const char *name)
 {
-  g_autofree char *ascii = g_str_to_ascii (name, "C");
-  GString *id = g_string_new (NULL);
-  gboolean is_new_word = FALSE;
+  g_autofree char *id = safeguard_name_to_slug (name);
 
-  for (const char *at = ascii; *at != '\0'; at++)
-    if (g_ascii_isalnum (*at))
-      {
-        if (is_new_word && id->len > 0)
-          g_string_append_c (id, '-');
-        g_string_append_c (id, g_ascii_tolower (*at));
-        is_new_word = FALSE;
-      }
-    else if (*at != '\'')
-      is_new_word = TRUE;
-  if (g_str_has_prefix (id->str, "the-"))
-    g_string_erase (id, 0, strlen ("the-"));
-
-  return g_string_free (id, FALSE);
+  return g_strdup (g_str_has_prefix (id, "the-") ? id + strlen ("the-") : id);
 }
 
 guint

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Splits text that cannot be parsed into its likely keys and values. */
 #include "safeguard-unparsed-words-private.h"
+#include "safeguard-text-private.h"
 
 #include <string.h>
 
@@ -123,15 +124,6 @@ safeguard_unparsed_unescape (char *text)
     }
 }
 
-static const char *
-skip_spaces (const char *at)
-{
-  while (g_ascii_isspace (*at))
-    at++;
-
-  return at;
-}
-
 /* Skips an id, a number or a word such as "false". */
 static const char *
 skip_word (const char *at)
@@ -146,7 +138,7 @@ skip_word (const char *at)
 static const char *
 skip_literal (const char *at)
 {
-  const char *end = skip_spaces (skip_word (skip_spaces (at)));
+  const char *end = safeguard_text_skip_spaces (skip_word (safeguard_text_skip_spaces (at)));
 
   return *end == ',' || *end == '}' || *end == '\0' ? end : at;
 }
@@ -169,7 +161,7 @@ read_quoting (const char *text)
       at++;
     else if (*at == quoting.mark)
       {
-        if (is_inside && strchr (":,}]", *skip_spaces (at + 1)) == NULL)
+        if (is_inside && strchr (":,}]", *safeguard_text_skip_spaces (at + 1)) == NULL)
           break;
         is_inside = !is_inside;
       }
@@ -183,7 +175,7 @@ starts_quoted_key (const char *at)
 {
   const char *end = *at == '"' || *at == '\'' ? strchr (at + 1, *at) : NULL;
 
-  return end != NULL && *skip_spaces (end + 1) == ':';
+  return end != NULL && *safeguard_text_skip_spaces (end + 1) == ':';
 }
 
 /* Whether @at starts a value in JSON or Python, and not more of a sentence. */
@@ -192,7 +184,7 @@ starts_value (const char *at)
 {
   static const char *const literals[] = {"true", "false", "null", "none"};
   const char *end = skip_word (at);
-  const char *next = skip_spaces (end);
+  const char *next = safeguard_text_skip_spaces (end);
   gboolean is_literal = g_ascii_isdigit (at[*at == '-']) && at + strspn (at, "0123456789.-") == end;
 
   for (guint i = 0; i < G_N_ELEMENTS (literals); i++)
@@ -210,7 +202,7 @@ starts_value (const char *at)
 static gboolean
 may_be_speech (const Quoting *quoting, const char *at, const char *rest)
 {
-  gboolean has_value = starts_value (skip_spaces (rest + (*rest == ':')));
+  gboolean has_value = starts_value (safeguard_text_skip_spaces (rest + (*rest == ':')));
 
   return !has_value && (at >= quoting->stray || *at != quoting->mark);
 }
@@ -225,7 +217,7 @@ skip_key (const Quoting *quoting, const char *at, gboolean is_in_list)
       = is_quoted ? at + 1 + strcspn (at + 1, *at == '"' ? "\"{}[]," : "'{}[],") : skip_word (at);
   gboolean is_quoted_word = is_quoted && skip_word (at + 1) == end;
 
-  end = skip_spaces (end + (is_quoted && *end == *at));
+  end = safeguard_text_skip_spaces (end + (is_quoted && *end == *at));
 
   gboolean is_cut_off_word = *end == '\0' && is_quoted_word && !is_in_list;
 
@@ -286,7 +278,7 @@ safeguard_unparsed_dup_values (const char *text)
       if (strchr ("{}[]", mark) != NULL)
         is_in_list = mark == '[';
 
-      const char *next = mark == '{' || mark == ',' ? skip_spaces (at) : NULL;
+      const char *next = mark == '{' || mark == ',' ? safeguard_text_skip_spaces (at) : NULL;
       /* In a sentence, a comma can come before a word and a colon. */
       gboolean may_be_key = next != NULL && (mark == '{' || *next == '"' || *next == '\'');
       const char *after_key = may_be_key ? skip_key (&quoting, next, is_in_list) : NULL;

@@ -195,7 +195,7 @@ list_packs_below (const SafeguardEditions *editions, const SafeguardLayers *laye
       if (!g_ptr_array_find_with_equal_func (areas, area, g_str_equal, NULL))
         g_ptr_array_add (areas, (gpointer)area);
     }
-  g_ptr_array_sort (areas, safeguard_catalogue_compare_names);
+  g_ptr_array_sort (areas, safeguard_compare_strings);
   for (guint i = 0; i < areas->len; i++)
     g_ptr_array_extend (packs, (GPtrArray *)safeguard_editions_get_of (editions, areas->pdata[i]),
                         NULL, NULL);

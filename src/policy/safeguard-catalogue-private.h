@@ -2,6 +2,7 @@
 #pragma once
 
 #include "safeguard-editions-private.h"
+#include "safeguard-compare-private.h"
 #include "safeguard-policy-private.h"
 
 /* The text of a pack that is not yet read; all borrowed. */
@@ -130,8 +131,6 @@ SafeguardPack *safeguard_catalogue_read_pack (SafeguardCatalogue *self,
 /* Reads a file of at most the reader's limit. */
 GBytes *safeguard_catalogue_read_file (const char *path, GError **error);
 SafeguardEdition *safeguard_edition_new (SafeguardPack *pack);
-/* For sorting an array of texts. */
-int safeguard_catalogue_compare_names (gconstpointer a, gconstpointer b);
 /* Whether a file with that name is a pack. */
 gboolean safeguard_catalogue_is_pack_name (const char *name);
 /* A catalogue in which @text replaces the pack with its id. @pack gets a new reference to that

@@ -159,7 +159,7 @@ list_bundled (GHashTable *images)
     if (!g_str_equal (name, SAFEGUARD_AUTHORITIES_FILE)
         && !g_str_has_prefix (name, SAFEGUARD_DEFAULTS_PREFIX))
       g_ptr_array_add (names, g_strdup (name));
-  g_ptr_array_sort (names, safeguard_catalogue_compare_names);
+  g_ptr_array_sort (names, safeguard_compare_strings);
   g_ptr_array_add (names, NULL);
 
   return (char **)g_ptr_array_free (names, FALSE);
@@ -321,12 +321,6 @@ safeguard_catalogue_read_pack (SafeguardCatalogue *self,
   return pack;
 }
 
-int
-safeguard_catalogue_compare_names (gconstpointer a, gconstpointer b)
-{
-  return g_strcmp0 (*(const char *const *)a, *(const char *const *)b);
-}
-
 /* The scenarios that stand beside a pack are none, nor is the schema that an editor looks for. */
 gboolean
 safeguard_catalogue_is_pack_name (const char *name)
@@ -362,7 +356,7 @@ add_directory (const Loading *loading, const char *path, gboolean is_given)
   if (names->len == 0 && is_given)
     safeguard_issue_log_add (loading->log, SAFEGUARD_ERROR_FILE_UNREADABLE, &place, NULL,
                              "the directory does not contain any packs (*.yaml, *.yml or *.json)");
-  g_ptr_array_sort (names, safeguard_catalogue_compare_names);
+  g_ptr_array_sort (names, safeguard_compare_strings);
   for (guint i = 0; i < names->len; i++)
     {
       const char *file = g_ptr_array_index (names, i);

@@ -15,42 +15,6 @@ typedef struct
   SafeguardIssueLog *log;
 } Gaps;
 
-static const SafeguardNode *
-find_gap (const Gaps *self, const char *id)
-{
-  for (guint i = 0; i < self->gaps->len; i++)
-    {
-      const SafeguardRule *rule = &g_array_index (self->gaps, SafeguardRule, i);
-
-      if (strcmp (rule->id, id) == 0)
-        return rule->node;
-    }
-
-  return NULL;
-}
-
-static const char *
-nearest_gap (const Gaps *self, const char *id)
-{
-  g_autoptr (GPtrArray) ids = g_ptr_array_new ();
-
-  for (guint i = 0; i < self->gaps->len; i++)
-    g_ptr_array_add (ids, (gpointer)g_array_index (self->gaps, SafeguardRule, i).id);
-  g_ptr_array_add (ids, NULL);
-
-  return safeguard_nearest (id, (const char *const *)ids->pdata);
-}
-
-static gboolean
-is_among (const SafeguardNode *list, const char *text)
-{
-  SAFEGUARD_NODE_FOREACH (item, list)
-    if (g_strcmp0 (item->text, text) == 0)
-      return TRUE;
-
-  return FALSE;
-}
-
 /* The id of a reading; of a rule's own condition or terms, "when". */
 static const char *
 reading_id (const SafeguardNode *reading)
@@ -75,7 +39,7 @@ compare_readings (const Gaps *self, const SafeguardNode *rule, const SafeguardNo
       if (id == NULL)
         continue;
       g_ptr_array_add (ids, (gpointer)id);
-      if (!is_among (could_be, id))
+      if (!safeguard_node_list_has (could_be, id))
         safeguard_node_complain (reading, self->log, SAFEGUARD_ERROR_UNKNOWN_READING, NULL,
                                  "the gap does not list the reading '%.60s' under 'could-be'", id);
     }
@@ -100,12 +64,13 @@ check_named (const Gaps *self, const SafeguardNode *rule)
   if (named == NULL || named->kind != SAFEGUARD_NODE_SCALAR)
     return;
 
-  const SafeguardNode *gap = find_gap (self, named->text);
+  const SafeguardRule *declared = safeguard_rules_find (self->gaps, named->text);
+  const SafeguardNode *gap = declared != NULL ? declared->node : NULL;
   const SafeguardNode *could_be = safeguard_node_get (gap, "could-be");
 
   if (gap == NULL)
     safeguard_node_complain (named, self->log, SAFEGUARD_ERROR_UNKNOWN_GAP,
-                             nearest_gap (self, named->text),
+                             safeguard_rules_find_nearest (self->gaps, named->text),
                              "the gap '%.60s' is not declared under 'gaps'", named->text);
   else if (could_be != NULL && could_be->kind == SAFEGUARD_NODE_LIST && readings != NULL
            && readings->kind == SAFEGUARD_NODE_LIST)

@@ -61,7 +61,7 @@ list_ids (void)
 
   for (guint i = 0; files != NULL && files[i] != NULL; i++)
     g_ptr_array_add (ids, g_strndup (files[i], strcspn (files[i], ".")));
-  g_ptr_array_sort (ids, safeguard_catalogue_compare_names);
+  g_ptr_array_sort (ids, safeguard_compare_strings);
   g_ptr_array_add (ids, NULL);
 
   return (char **)g_ptr_array_free (g_steal_pointer (&ids), FALSE);

@@ -194,17 +194,6 @@ find_place (const char *name)
 }
 
 static gboolean
-has_text (const SafeguardNode *list, const char *text)
-{
-  if (list != NULL)
-    SAFEGUARD_NODE_FOREACH (item, list)
-      if (g_str_equal (item->text, text))
-        return TRUE;
-
-  return FALSE;
-}
-
-static gboolean
 ends_with_any (const char *id, const SafeguardNode *endings)
 {
   if (endings != NULL)
@@ -247,8 +236,8 @@ find_postcode_nation (const char *district, const char *key)
   g_autofree char *area = g_strndup (district, strcspn (district, "0123456789"));
 
   SAFEGUARD_NODE_FOREACH (nation, safeguard_places_get_list ("nations"))
-    if (has_text (safeguard_node_get (nation, key), area)
-        || has_text (safeguard_node_get (nation, key), district))
+    if (safeguard_node_list_has (safeguard_node_get (nation, key), area)
+        || safeguard_node_list_has (safeguard_node_get (nation, key), district))
       return nation;
 
   return NULL;
@@ -265,7 +254,7 @@ safeguard_places_find_council (const char *name)
 gboolean
 safeguard_places_has_town (const char *id)
 {
-  return has_text (safeguard_places_get_list ("towns"), id);
+  return safeguard_node_list_has (safeguard_places_get_list ("towns"), id);
 }
 
 gboolean

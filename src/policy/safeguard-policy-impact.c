@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-policy-comparison-private.h"
 
+#include "safeguard-compare-private.h"
 #include "safeguard-count-table-private.h"
 #include "safeguard-disclosure-private.h"
 #include "safeguard-json-private.h"
@@ -51,18 +52,13 @@ safeguard_policy_impact_class_init (SafeguardPolicyImpactClass *klass)
   G_OBJECT_CLASS (klass)->finalize = safeguard_policy_impact_finalize;
 }
 
-static int
-compare_names (gconstpointer a, gconstpointer b, gpointer data)
-{
-  return g_strcmp0 (a, b);
-}
-
 static void
 safeguard_policy_impact_init (SafeguardPolicyImpact *self)
 {
   g_rec_mutex_init (&self->lock);
-  self->groups = g_tree_new_full (compare_names, NULL, g_free, (GDestroyNotify)g_hash_table_unref);
-  self->moves = g_tree_new_full (compare_names, NULL, g_free, NULL);
+  self->groups = g_tree_new_full (safeguard_compare_string_keys, NULL, g_free,
+                                  (GDestroyNotify)g_hash_table_unref);
+  self->moves = g_tree_new_full (safeguard_compare_string_keys, NULL, g_free, NULL);
 }
 
 /**

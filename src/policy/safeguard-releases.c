@@ -72,7 +72,7 @@ list_versions (void)
   for (guint i = 0; kept != NULL && kept[i] != NULL; i++)
     if (strcmp (kept[i], safeguard_releases_get_own ()) < 0)
       g_ptr_array_add (versions, g_strdup (kept[i]));
-  g_ptr_array_sort (versions, safeguard_catalogue_compare_names);
+  g_ptr_array_sort (versions, safeguard_compare_strings);
   g_ptr_array_add (versions, g_strdup (safeguard_releases_get_own ()));
   g_ptr_array_add (versions, NULL);
 

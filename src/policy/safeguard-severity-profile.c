@@ -273,7 +273,7 @@ safeguard_severity_profile_list_names (void)
 
   for (guint i = 0; files != NULL && files[i] != NULL; i++)
     g_ptr_array_add (names, g_strndup (files[i], strlen (files[i]) - strlen (".yaml")));
-  g_ptr_array_sort (names, safeguard_catalogue_compare_names);
+  g_ptr_array_sort (names, safeguard_compare_strings);
   g_ptr_array_add (names, NULL);
 
   return (char **)g_ptr_array_steal (names, NULL);

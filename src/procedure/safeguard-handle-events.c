@@ -2,18 +2,11 @@
 /* What a subject handle says about the events of a dispute or review that it cannot follow. */
 #include "safeguard-handle-events-private.h"
 
-static const SafeguardActRule *
-find_act (const SafeguardProcedure *procedure, const char *type)
-{
-  int act = safeguard_procedure_understand_act (procedure, type, NULL);
-
-  return act != SAFEGUARD_NO_ACT ? safeguard_procedure_get_act (procedure, (guint)act) : NULL;
-}
-
 SafeguardAnswer
 safeguard_procedure_read_danger (const SafeguardProcedure *self, const char *type)
 {
-  const SafeguardActRule *act = type != NULL ? find_act (self, type) : NULL;
+  const SafeguardActRule *act
+      = type != NULL ? safeguard_procedure_peek_meant_act (self, type) : NULL;
 
   if (act != NULL && act->role == SAFEGUARD_ACT_RISK)
     return SAFEGUARD_ANSWER_YES;
@@ -37,7 +30,7 @@ has_happened (SafeguardProceedingRuling *self, SafeguardEvent *event)
 static SafeguardEvent *
 find_agreement (SafeguardProceedingRuling *self, const GPtrArray *events)
 {
-  const SafeguardActRule *redated = find_act (self->procedure, "redated");
+  const SafeguardActRule *redated = safeguard_procedure_peek_meant_act (self->procedure, "redated");
   SafeguardEvent *last = NULL;
 
   for (guint i = 0; redated != NULL && i < events->len; i++)
@@ -45,7 +38,9 @@ find_agreement (SafeguardProceedingRuling *self, const GPtrArray *events)
       SafeguardEvent *event = events->pdata[i];
       const SafeguardMoment *when = safeguard_event_peek_moment (event);
 
-      if (find_act (self->procedure, safeguard_event_get_event_type (event)) != redated)
+      if (safeguard_procedure_peek_meant_act (self->procedure,
+                                              safeguard_event_get_event_type (event))
+          != redated)
         continue;
       if (!has_happened (self, event))
         continue;
@@ -84,8 +79,8 @@ may_have_joint_escalation (SafeguardProceedingRuling *self, const GPtrArray *eve
       if (by == NULL || !has_happened (self, event))
         continue;
 
-      const SafeguardActRule *act
-          = find_act (self->procedure, safeguard_event_get_event_type (event));
+      const SafeguardActRule *act = safeguard_procedure_peek_meant_act (
+          self->procedure, safeguard_event_get_event_type (event));
       gpointer day = GUINT_TO_POINTER (safeguard_event_peek_moment (event)->day);
       const char *other = g_hash_table_lookup (author_by_day, day);
 

@@ -119,21 +119,6 @@ find_sectors (const SafeguardOrganisation *who)
   return SECTOR_UNKNOWN;
 }
 
-static gboolean
-is_responsible_for_a_stage (const SafeguardOutsiders *self, const char *id)
-{
-  for (guint i = 0; i < safeguard_procedure_get_n_stages (self->procedure); i++)
-    {
-      const GArray *holders = safeguard_procedure_get_stage (self->procedure, i)->holders;
-
-      for (guint j = 0; j < holders->len; j++)
-        if (g_str_equal (g_array_index (holders, SafeguardHolderTerm, j).id, id))
-          return TRUE;
-    }
-
-  return FALSE;
-}
-
 /* Whether @who may belong to a party that has to respond. */
 static gboolean
 may_be_respondent (const SafeguardOutsiders *self, const SafeguardOrganisation *who)
@@ -216,7 +201,8 @@ safeguard_outsiders_sent (const SafeguardOutsiders *self, SafeguardEvent *reply)
 
   if (g_strv_contains (self->parties->ids, id))
     return is_another_of_its_kind (self, who);
-  if (g_hash_table_contains (self->raisers, id) || is_responsible_for_a_stage (self, id))
+  if (g_hash_table_contains (self->raisers, id)
+      || safeguard_procedure_has_holder (self->procedure, id))
     return FALSE;
 
   return !safeguard_actors_sits_for (self->actors, id, self->parties->ids)

@@ -222,13 +222,6 @@ clear_texts (char *texts[2])
   g_free (texts[1]);
 }
 
-/* A condition is a table of one row. */
-static char *
-holds (gconstpointer rules, guint index)
-{
-  return g_strdup (safeguard_phrase ("is-yes"));
-}
-
 static GListModel *
 cite_stage (gconstpointer rules, guint index)
 {
@@ -265,9 +258,12 @@ compare_stage (Comparison *self, guint one, guint two)
 {
   const SafeguardStageRule *first = stage_at (self, 0, one), *second = stage_at (self, 1, two);
   GListModel *const citations[2] = {first->citations, second->citations};
-  SafeguardCitedTable when[2]
-      = {{{first->when, holds, first}, cite_stage, safeguard_phrase ("is-no")},
-         {{second->when, holds, second}, cite_stage, safeguard_phrase ("is-no")}};
+  SafeguardCitedTable when[2] = {{{first->when, safeguard_differences_answer_yes, first},
+                                  cite_stage,
+                                  safeguard_phrase ("is-no")},
+                                 {{second->when, safeguard_differences_answer_yes, second},
+                                  cite_stage,
+                                  safeguard_phrase ("is-no")}};
   g_autofree char *first_holders = holders_text (first);
   g_autofree char *second_holders = holders_text (second);
   g_autofree char *first_limits = limits_text (self, 0, first);
@@ -435,9 +431,12 @@ static void
 compare_act (Comparison *self, const SafeguardActRule *first, const SafeguardActRule *second)
 {
   GListModel *const citations[2] = {first->citations, second->citations};
-  SafeguardCitedTable when[2]
-      = {{{first->when, holds, first}, cite_act, safeguard_phrase ("is-no")},
-         {{second->when, holds, second}, cite_act, safeguard_phrase ("is-no")}};
+  SafeguardCitedTable when[2] = {{{first->when, safeguard_differences_answer_yes, first},
+                                  cite_act,
+                                  safeguard_phrase ("is-no")},
+                                 {{second->when, safeguard_differences_answer_yes, second},
+                                  cite_act,
+                                  safeguard_phrase ("is-no")}};
   g_autofree char *first_by = safeguard_differences_list ((const char *const *)first->by);
   g_autofree char *second_by = safeguard_differences_list ((const char *const *)second->by);
   g_autofree char *first_after = after_text (self, 0, first);

@@ -10,15 +10,8 @@
 static gboolean
 lists (const SafeguardNode *texts, const char *text)
 {
-  if (texts == NULL)
-    return FALSE;
-  if (g_strcmp0 (texts->text, text) == 0)
-    return TRUE;
-  SAFEGUARD_NODE_FOREACH (child, texts)
-    if (g_strcmp0 (child->text, text) == 0)
-      return TRUE;
-
-  return FALSE;
+  return texts != NULL
+         && (g_strcmp0 (texts->text, text) == 0 || safeguard_node_list_has (texts, text));
 }
 
 /* Whether it is another word for an act. Records that use it mean that act. */

@@ -236,3 +236,8 @@ SafeguardDecisionTable *safeguard_procedure_read_when (const SafeguardProcedure 
 /* The facts that conditions of a procedure with these acts may name. */
 SafeguardVocabulary *safeguard_procedure_make_vocabulary (const GPtrArray *acts,
                                                           const SafeguardActors *actors);
+/* Whether @actor is responsible for any stage. */
+gboolean safeguard_procedure_has_holder (const SafeguardProcedure *procedure, const char *actor);
+/* The act that an event's @type means, or NULL. */
+const SafeguardActRule *safeguard_procedure_peek_meant_act (const SafeguardProcedure *self,
+                                                            const char *type);

@@ -615,3 +615,26 @@ safeguard_act_rule_say (const SafeguardActRule *act,
 
   return NULL;
 }
+
+gboolean
+safeguard_procedure_has_holder (const SafeguardProcedure *procedure, const char *actor)
+{
+  for (guint i = 0; i < safeguard_procedure_get_n_stages (procedure); i++)
+    {
+      const GArray *holders = safeguard_procedure_get_stage (procedure, i)->holders;
+
+      for (guint j = 0; j < holders->len; j++)
+        if (g_str_equal (g_array_index (holders, SafeguardHolderTerm, j).id, actor))
+          return TRUE;
+    }
+
+  return FALSE;
+}
+
+const SafeguardActRule *
+safeguard_procedure_peek_meant_act (const SafeguardProcedure *self, const char *type)
+{
+  int act = safeguard_procedure_understand_act (self, type, NULL);
+
+  return act != SAFEGUARD_NO_ACT ? safeguard_procedure_get_act (self, (guint)act) : NULL;
+}

@@ -248,10 +248,8 @@ may_be_planned (SafeguardProceedingRuling *self, const char *type)
 static const SafeguardActRule *
 find_act (SafeguardProceedingRuling *self, SafeguardEvent *event)
 {
-  int act = safeguard_procedure_understand_act (self->procedure,
-                                                safeguard_event_get_event_type (event), NULL);
-
-  return act != SAFEGUARD_NO_ACT ? safeguard_procedure_get_act (self->procedure, (guint)act) : NULL;
+  return safeguard_procedure_peek_meant_act (self->procedure,
+                                             safeguard_event_get_event_type (event));
 }
 
 static void

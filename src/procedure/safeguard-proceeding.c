@@ -214,17 +214,9 @@ safeguard_proceeding_check_policy (SafeguardProceeding *self,
                                    SafeguardLayers *layers,
                                    GError **error)
 {
-  SafeguardLayers *own = safeguard_procedure_peek_layers (self->procedure);
-
-  if (strcmp (safeguard_layers_get_digest (own), safeguard_layers_get_digest (layers)) == 0)
-    return TRUE;
-
-  safeguard_error_set (
-      error, SAFEGUARD_ERROR_OTHER_POLICY, NULL, NULL,
-      "the record was created for the policy for %s (%s), not the policy for %s (%s)",
-      safeguard_layers_get_area (own), safeguard_layers_get_edition (own),
-      safeguard_layers_get_area (layers), safeguard_layers_get_edition (layers));
-  return safeguard_record_fail (self, NULL, error);
+  return safeguard_layers_check_same (layers, safeguard_procedure_peek_layers (self->procedure),
+                                      error)
+         || safeguard_record_fail (self, NULL, error);
 }
 
 void

@@ -123,4 +123,7 @@ gboolean safeguard_progress_is_in_order (const SafeguardProgress *self,
                                          const SafeguardActRule *act,
                                          guint *missing);
 gboolean safeguard_stage_rule_leads_to (const SafeguardStageRule *self, guint stage);
+gboolean safeguard_stage_rule_has_clock (const SafeguardStageRule *self, const char *id);
+/* Whether @act belongs only to stages that have been left. */
+gboolean safeguard_progress_has_left (const SafeguardProgress *self, const SafeguardActRule *act);
 gboolean safeguard_positions_contain (const GArray *positions, guint position);

@@ -31,15 +31,6 @@ has_time_to_respond (SafeguardProcedure *procedure)
   return FALSE;
 }
 
-static const SafeguardActRule *
-find_act (SafeguardProcedure *procedure, SafeguardEvent *event)
-{
-  int act = safeguard_procedure_understand_act (procedure, safeguard_event_get_event_type (event),
-                                                NULL);
-
-  return act != SAFEGUARD_NO_ACT ? safeguard_procedure_get_act (procedure, (guint)act) : NULL;
-}
-
 /* Two kinds do not meet a stage's "respond within". One is from whoever raised the disagreement.
  * The other is followed by an escalation on the same date, and would otherwise meet the next
  * stage's timescale too. Leaving a stage meets that stage's own. */
@@ -55,7 +46,8 @@ leave_out_for_stages (SafeguardProcedure *procedure,
   for (guint i = 0; i < safeguard_record_get_n_events (record); i++)
     {
       SafeguardEvent *event = safeguard_record_peek_event (record, order[i]);
-      const SafeguardActRule *act = find_act (procedure, event);
+      const SafeguardActRule *act
+          = safeguard_procedure_peek_meant_act (procedure, safeguard_event_get_event_type (event));
       const char *by = safeguard_event_get_by (event);
 
       if (act == NULL)
@@ -89,7 +81,8 @@ leave_out_outsiders (SafeguardProcedure *procedure,
   for (guint i = 0; i < safeguard_record_get_n_events (record); i++)
     {
       SafeguardEvent *event = safeguard_record_peek_event (record, order[i]);
-      const SafeguardActRule *act = find_act (procedure, event);
+      const SafeguardActRule *act
+          = safeguard_procedure_peek_meant_act (procedure, safeguard_event_get_event_type (event));
 
       if (act == NULL)
         continue;

@@ -145,12 +145,10 @@ safeguard_event_write (gpointer event, SafeguardJson *json)
   const SafeguardNode *payload = safeguard_event_peek_payload (event, NULL);
 
   safeguard_json_begin_object (json);
-  if (safeguard_event_get_id (event) != NULL)
-    safeguard_json_add_text (json, "id", safeguard_event_get_id (event));
+  safeguard_json_add_optional_text (json, "id", safeguard_event_get_id (event));
   safeguard_json_add_text (json, "type", safeguard_event_get_event_type (event));
   safeguard_json_add_text (json, "at", safeguard_event_get_when_text (event));
-  if (safeguard_event_get_by (event) != NULL)
-    safeguard_json_add_text (json, "by", safeguard_event_get_by (event));
+  safeguard_json_add_optional_text (json, "by", safeguard_event_get_by (event));
   if (is_flat (payload))
     SAFEGUARD_NODE_FOREACH (field, payload)
       {

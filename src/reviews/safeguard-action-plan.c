@@ -6,29 +6,21 @@
 #include "safeguard-agreed-date-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-issue-remedy-private.h"
+#include "safeguard-text-private.h"
 
 #define LEARNING_AND_ACTIONS "learning-and-actions"
 
 /* --- references */
 
-static const char *
-skip_spaces (const char *text)
-{
-  while (g_ascii_isspace (*text))
-    text++;
-
-  return text;
-}
-
 gboolean
 safeguard_action_reference_equal (gconstpointer a, gconstpointer b)
 {
-  const char *one = skip_spaces (a), *other = skip_spaces (b);
+  const char *one = safeguard_text_skip_spaces (a), *other = safeguard_text_skip_spaces (b);
 
   while (*one != '\0' && g_ascii_tolower (*one) == g_ascii_tolower (*other))
     {
-      one = skip_spaces (one + 1);
-      other = skip_spaces (other + 1);
+      one = safeguard_text_skip_spaces (one + 1);
+      other = safeguard_text_skip_spaces (other + 1);
     }
 
   return *one == '\0' && *other == '\0';
@@ -39,7 +31,8 @@ safeguard_action_reference_hash (gconstpointer reference)
 {
   guint hash = 0;
 
-  for (const char *c = skip_spaces (reference); *c != '\0'; c = skip_spaces (c + 1))
+  for (const char *c = safeguard_text_skip_spaces (reference); *c != '\0';
+       c = safeguard_text_skip_spaces (c + 1))
     hash = hash * 31 + (guchar)g_ascii_tolower (*c);
 
   return hash;

@@ -187,18 +187,9 @@ safeguard_adult_rule_free (SafeguardAdultRule *self)
 static gboolean
 is_adult (const SafeguardAdultRule *self, const SafeguardFacts *facts)
 {
-  const SafeguardVocabulary *vocabulary = safeguard_facts_get_vocabulary (facts);
-  int fact = safeguard_vocabulary_find (vocabulary, "age");
   gint64 age;
 
-  /* A local pack may define the age as a choice of bands. */
-  if (fact == SAFEGUARD_NO_FACT
-      || safeguard_vocabulary_get_fact (vocabulary, (guint)fact)->type != SAFEGUARD_FACT_NUMBER)
-    return FALSE;
-  if (!safeguard_facts_get_value (facts, (guint)fact, &age))
-    return FALSE;
-
-  return age >= self->from_age;
+  return safeguard_facts_get_number (facts, "age", &age) && age >= self->from_age;
 }
 
 gboolean

@@ -22,6 +22,5 @@ gboolean safeguard_incident_ruling_calls_for (SafeguardIncidentRuling *self,
                                               const SafeguardIncidentAct *act);
 /* Whether a living child took an overdose and is not known to have been seen at a hospital. */
 gboolean safeguard_incident_ruling_has_open_overdose (SafeguardIncidentRuling *self);
-gboolean safeguard_incident_facts_have (const SafeguardFacts *facts, const char *id);
 /* Leaves in @all the facts that are present in either, and any other value that they share. */
 void safeguard_incident_facts_combine (SafeguardFacts *all, const SafeguardFacts *child);

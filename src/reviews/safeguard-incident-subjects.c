@@ -73,15 +73,6 @@ safeguard_incident_ruling_calls_for (SafeguardIncidentRuling *self, const Safegu
 }
 
 gboolean
-safeguard_incident_facts_have (const SafeguardFacts *facts, const char *id)
-{
-  int fact = safeguard_vocabulary_find (safeguard_facts_get_vocabulary (facts), id);
-
-  return fact != SAFEGUARD_NO_FACT
-         && safeguard_facts_get_flag (facts, (guint)fact) == SAFEGUARD_TRUTH_PRESENT;
-}
-
-gboolean
 safeguard_incident_ruling_has_open_overdose (SafeguardIncidentRuling *self)
 {
   for (guint i = 0; i < safeguard_incident_ruling_count_children (self); i++)

@@ -77,12 +77,6 @@ join_criteria (const SafeguardReviews *self, LeadsFunc leads, const char *id, GE
                                     (SafeguardTableRow *)(void *)rows->data, rows->len, error);
 }
 
-static char *
-yes (gconstpointer rules, guint index)
-{
-  return g_strdup (safeguard_phrase ("is-yes"));
-}
-
 static GListModel *
 cite_criterion (gconstpointer rules, guint index)
 {
@@ -104,7 +98,8 @@ compare (const SafeguardReviews *const sides[2],
   for (guint side = 0; side < 2; side++)
     {
       cited[side] = (SafeguardCitedTable){
-          {error == NULL ? join_criteria (sides[side], leads, id, &error) : NULL, yes, sides[side]},
+          {error == NULL ? join_criteria (sides[side], leads, id, &error) : NULL,
+           safeguard_differences_answer_yes, sides[side]},
           cite_criterion,
           sides[side]->otherwise_citations != NULL || leads != leads_to_notification
               ? safeguard_phrase ("is-no")

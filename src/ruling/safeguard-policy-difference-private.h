@@ -170,6 +170,8 @@ char *safeguard_differences_words (const char *id);
 /* Ids as words, sorted so that equal sets give the same string. NULL if there are none.
  * (transfer full) */
 char *safeguard_differences_list (const char *const *ids);
+/* The answer of a condition, which is a table of one row. (transfer full) */
+char *safeguard_differences_answer_yes (gconstpointer rules, guint index);
 
 /* Takes @what, and adds the dates that are not 0: "executive from Sat 1 Jan 2022 until Thu 31 Mar
  * 2022". (transfer full) */

@@ -916,3 +916,9 @@ safeguard_policy_difference_write (gpointer difference, SafeguardJson *builder)
     }
   safeguard_json_end_object (builder);
 }
+
+char *
+safeguard_differences_answer_yes (gconstpointer rules, guint index)
+{
+  return g_strdup (safeguard_phrase ("is-yes"));
+}

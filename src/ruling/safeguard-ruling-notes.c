@@ -49,8 +49,7 @@ safeguard_ruling_write_suggestions (SafeguardRuling *self, SafeguardJson *builde
 
       safeguard_json_add_items (builder, "suggested", self->notes->suggestions,
                                 safeguard_suggestion_write);
-      if (words != NULL)
-        safeguard_json_add_text (builder, "hint_words", words);
+      safeguard_json_add_optional_text (builder, "hint_words", words);
     }
 }
 

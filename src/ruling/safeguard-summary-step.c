@@ -177,11 +177,7 @@ safeguard_summary_step_is_anywhere (SafeguardSummaryStep *step)
 gboolean
 safeguard_step_read_anywhere (const SafeguardNode *node, SafeguardIssueLog *log)
 {
-  gboolean anywhere = FALSE;
-
-  safeguard_node_as_boolean (safeguard_node_get (node, "anywhere"), log, &anywhere);
-
-  return anywhere;
+  return safeguard_node_get_flag (node, "anywhere", log);
 }
 
 /**

@@ -419,8 +419,7 @@ safeguard_whom_to_ring_write (const SafeguardWhomToRing *self,
   safeguard_json_add_text (builder, "says", self->says);
   safeguard_json_add_text (builder, "telephone", self->telephone);
   safeguard_json_add_text (builder, "no_answer", self->no_answer);
-  if (self->helpline != NULL)
-    safeguard_json_add_text (builder, "helpline", self->helpline);
+  safeguard_json_add_optional_text (builder, "helpline", self->helpline);
   safeguard_json_add_text (builder, "in_danger", safeguard_phrase ("ring-emergency"));
   safeguard_json_add_list (builder, "citations", self->citations, safeguard_citation_write);
   safeguard_json_end_object (builder);

@@ -415,10 +415,7 @@ decision_still_applies (SafeguardLevelRuling *self)
 static gboolean
 has_overdose (SafeguardLevelRuling *self)
 {
-  int fact = safeguard_vocabulary_find (safeguard_facts_get_vocabulary (self->in_law), "overdose");
-
-  return fact != SAFEGUARD_NO_FACT
-         && safeguard_facts_get_flag (self->in_law, (guint)fact) == SAFEGUARD_TRUTH_PRESENT;
+  return safeguard_facts_is_present (self->in_law, "overdose");
 }
 
 /* A pack's @text, for the date of the answer. (transfer full) (nullable) */

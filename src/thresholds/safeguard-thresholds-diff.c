@@ -47,12 +47,6 @@ cite_row (gconstpointer rules, guint index)
   return row->citations;
 }
 
-static char *
-danger_answer (gconstpointer rules, guint index)
-{
-  return g_strdup (safeguard_phrase ("is-yes"));
-}
-
 static GListModel *
 cite_emergency (gconstpointer rules, guint index)
 {
@@ -63,7 +57,7 @@ cite_emergency (gconstpointer rules, guint index)
 static SafeguardCitedTable
 danger_of (const SafeguardThresholds *self)
 {
-  return (SafeguardCitedTable){{self->danger, danger_answer, self},
+  return (SafeguardCitedTable){{self->danger, safeguard_differences_answer_yes, self},
                                cite_emergency,
                                self->danger != NULL ? safeguard_phrase ("is-no") : NULL};
 }

@@ -295,8 +295,7 @@ write_with_head (gpointer item, SafeguardJson *json)
         safeguard_json_set_name (json, value->key);
         safeguard_field_write_value (value, json);
       }
-  if (self->origin != NULL)
-    safeguard_json_add_text (json, "converted", self->origin);
+  safeguard_json_add_optional_text (json, "converted", self->origin);
   safeguard_json_end_object (json);
 }
 

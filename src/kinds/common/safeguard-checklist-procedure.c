@@ -78,16 +78,6 @@ is_ruled_out (const Walk *walk, const SafeguardDecisionTable *when)
          == SAFEGUARD_ROW_STATE_NO;
 }
 
-static gboolean
-has_clock (const SafeguardStageRule *stage, SafeguardClock *clock)
-{
-  for (guint i = 0; i < stage->clocks->len; i++)
-    if (safeguard_id_equal (g_array_index (stage->clocks, const char *, i), clock->rule->id))
-      return TRUE;
-
-  return FALSE;
-}
-
 /* Whether the stage's timescales have all ended because there is no duty after all. */
 static gboolean
 has_fallen_away (const Walk *walk, const SafeguardStageRule *stage)
@@ -98,7 +88,7 @@ has_fallen_away (const Walk *walk, const SafeguardStageRule *stage)
     {
       SafeguardClock *clock = walk->clocks->pdata[i];
 
-      if (!has_clock (stage, clock))
+      if (!safeguard_stage_rule_has_clock (stage, clock->rule->id))
         continue;
       if (clock->state != SAFEGUARD_CLOCK_STATE_NOT_APPLICABLE)
         return FALSE;
@@ -620,7 +610,7 @@ needs_own_item (const Walk *walk, const SafeguardStageRule *stage, SafeguardCloc
 {
   if (!is_running (clock))
     return FALSE;
-  if (stage != NULL && !has_clock (stage, clock))
+  if (stage != NULL && !safeguard_stage_rule_has_clock (stage, clock->rule->id))
     return FALSE;
   return is_duty (clock) && find_act (walk, clock) == NULL;
 }

@@ -346,8 +346,7 @@ write_suggestion (const SafeguardSuggestion *one, GHashTable *sources, Safeguard
   safeguard_json_add_nick (json, "said", SAFEGUARD_TYPE_MENTION, (int)one->said);
   safeguard_json_add_text (json, "leads-to", severities[one->leads_to]);
   write_flag (json, "abuse", one->is_abuse);
-  if (source != NULL)
-    safeguard_json_add_text (json, "source", source);
+  safeguard_json_add_optional_text (json, "source", source);
   safeguard_json_end_object (json);
 }
 

@@ -20,7 +20,7 @@ safeguard_concern_list_actions (const SafeguardConcernFile *file, const char *li
     {
       SafeguardCaseEntry *entry = &file->entries[i].entry;
 
-      if (entry->rule == NULL || !safeguard_casework_list_has (events, entry->rule->rule.id))
+      if (entry->rule == NULL || !safeguard_node_list_has (events, entry->rule->rule.id))
         continue;
       if (actions == NULL)
         actions = g_ptr_array_new ();
@@ -47,7 +47,7 @@ safeguard_concern_find_only_covered (const SafeguardConcernFile *file, Safeguard
 {
   const SafeguardCaseEntry *found = NULL;
 
-  SAFEGUARD_CASEWORK_FOREACH (
+  SAFEGUARD_NODE_FOREACH (
       id, safeguard_node_get (safeguard_event_peek_payload (event, NULL), SAFEGUARD_FIELD_COVERS))
     {
       const SafeguardConcernEntry *listed = safeguard_concern_find_covered (file, id);
@@ -71,7 +71,7 @@ names_only_others (const SafeguardConcernFile *file,
   const SafeguardNode *ids = safeguard_node_get (safeguard_event_peek_payload (action->event, NULL),
                                                  SAFEGUARD_FIELD_COVERS);
 
-  SAFEGUARD_CASEWORK_FOREACH (id, ids)
+  SAFEGUARD_NODE_FOREACH (id, ids)
     {
       const SafeguardConcernEntry *named = safeguard_concern_find_covered (file, id);
 

@@ -279,7 +279,7 @@ read_named_event (Reader *self, const char *type)
   if (rule == NULL && !safeguard_is_case_event (type)
       && !safeguard_concern_check_type (self->rules, type, NULL))
     try_earlier_rules (self, type);
-  SAFEGUARD_CASEWORK_FOREACH (name, safeguard_casework_rule_get (rule, "reports"))
+  SAFEGUARD_NODE_FOREACH (name, safeguard_casework_rule_get (rule, "reports"))
     safeguard_concern_set_truth (get_facts (self),
                                  safeguard_vocabulary_find (vocabulary, name->text),
                                  SAFEGUARD_TRUTH_PRESENT);

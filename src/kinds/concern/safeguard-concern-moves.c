@@ -176,11 +176,11 @@ join_departure (const SafeguardNode *rule, GPtrArray *entries, guint place)
       SafeguardCaseEntry *entry = entries->pdata[i];
       const char *other = safeguard_node_say (safeguard_node_get (rule, "becomes"), entry->type);
 
-      if (safeguard_casework_list_has (safeguard_node_get (rule, "since"), entry->type))
+      if (safeguard_node_list_has (safeguard_node_get (rule, "since"), entry->type))
         return;
       if (other != NULL)
         entry->type = other;
-      else if (safeguard_casework_list_has (safeguard_node_get (rule, "departures"), entry->type))
+      else if (safeguard_node_list_has (safeguard_node_get (rule, "departures"), entry->type))
         {
           g_ptr_array_remove_index (entries, place);
           place = i;
@@ -203,7 +203,7 @@ gather_departures (const SafeguardNode *rule, GPtrArray *entries, guint place)
       guint own_place = place;
 
       if (entry->at.day >= day
-          || !safeguard_casework_list_has (safeguard_node_get (rule, "departures"), entry->type))
+          || !safeguard_node_list_has (safeguard_node_get (rule, "departures"), entry->type))
         continue;
       while (own_place > 0
              && ((SafeguardCaseEntry *)entries->pdata[own_place - 1])->at.day > entry->at.day)

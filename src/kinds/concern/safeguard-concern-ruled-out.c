@@ -8,7 +8,7 @@ is_listed (const SafeguardConcernFile *file, const char *list, const char *id)
 {
   const SafeguardNode *lists = safeguard_node_get (file->rules->defaults, "no-danger-or-harm");
 
-  return safeguard_casework_list_has (safeguard_node_get (lists, list), id);
+  return safeguard_node_list_has (safeguard_node_get (lists, list), id);
 }
 
 const SafeguardCaseEntry *

@@ -12,7 +12,7 @@ list_open_periods (SafeguardResult *result)
 
   for (const SafeguardCasePeriod *period = casework->last_period; period != NULL;
        period = period->previous)
-    if (period->closed_by == NULL && !safeguard_casework_list_has (unlisted, period->rule->rule.id))
+    if (period->closed_by == NULL && !safeguard_node_list_has (unlisted, period->rule->rule.id))
       periods = g_slist_prepend (periods, (gpointer)period);
   return periods;
 }

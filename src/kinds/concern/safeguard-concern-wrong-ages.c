@@ -43,7 +43,7 @@ choose_earlier (const SafeguardCaseEntry *one, const SafeguardCaseEntry *other)
 static gboolean
 affirms (const SafeguardCaseEntry *entry, const SafeguardNode *fields)
 {
-  SAFEGUARD_CASEWORK_FOREACH (field, fields)
+  SAFEGUARD_NODE_FOREACH (field, fields)
     {
       const char *text = safeguard_event_peek_particular (entry->event, field->text);
 
@@ -68,9 +68,9 @@ find_evidence (SafeguardAgeChecker *self)
         self->unborn = choose_earlier (self->unborn, entry);
       if (affirms (entry, safeguard_node_get (lists, "fields")))
         self->field = choose_earlier (self->field, entry);
-      if (safeguard_casework_list_has (safeguard_node_get (lists, "events"), type))
+      if (safeguard_node_list_has (safeguard_node_get (lists, "events"), type))
         self->event = choose_earlier (self->event, entry);
-      if (safeguard_casework_list_has (safeguard_node_get (lists, "earlier-events"), type))
+      if (safeguard_node_list_has (safeguard_node_get (lists, "earlier-events"), type))
         self->earlier_event = choose_earlier (self->earlier_event, entry);
       if (g_str_equal (type, SAFEGUARD_EVENT_IMPORTED))
         self->import = choose_earlier (self->import, entry);

@@ -8,21 +8,6 @@
 #include "safeguard-proceeding-private.h"
 #include "safeguard-roster-private.h"
 
-static gboolean
-is_responsible_for_a_stage (const SafeguardProcedure *procedure, const char *actor)
-{
-  for (guint i = 0; i < safeguard_procedure_get_n_stages (procedure); i++)
-    {
-      const GArray *holders = safeguard_procedure_get_stage (procedure, i)->holders;
-
-      for (guint j = 0; j < holders->len; j++)
-        if (g_str_equal (g_array_index (holders, SafeguardHolderTerm, j).id, actor))
-          return TRUE;
-    }
-
-  return FALSE;
-}
-
 /* NULL if the event does not say. Those who are responsible for a stage escalate for both sides,
  * unless they are one of the partners. */
 static const char *
@@ -36,7 +21,7 @@ find_side (const SafeguardProcedure *procedure, SafeguardEvent *event)
     return NULL;
 
   gboolean acts_for_both_sides = !safeguard_actors_is_partner (actors, actor)
-                                 && is_responsible_for_a_stage (procedure, actor);
+                                 && safeguard_procedure_has_holder (procedure, actor);
 
   return acts_for_both_sides ? NULL : actor;
 }

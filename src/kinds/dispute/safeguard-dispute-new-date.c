@@ -14,24 +14,13 @@ make_step (const SafeguardDisputeStage *stage, const char *id)
                                 .ended = stage->ended};
 }
 
-static gboolean
-is_redated (const SafeguardDisputeLog *log)
-{
-  const GPtrArray *events = safeguard_history_get_events (log->result->context.history);
-
-  for (guint i = 0; i < events->len; i++)
-    if (safeguard_event_is_of_type (events->pdata[i], SAFEGUARD_EVENT_REDATED))
-      return TRUE;
-
-  return FALSE;
-}
-
 SafeguardNewDate *
 safeguard_dispute_find_new_date (const SafeguardDisputeLog *log)
 {
   const SafeguardDisputeStage *stage = safeguard_dispute_log_get_last (log);
 
-  if (stage == NULL || stage->ending != NULL || !is_redated (log))
+  if (stage == NULL || stage->ending != NULL
+      || !safeguard_history_has_type (log->result->context.history, SAFEGUARD_EVENT_REDATED))
     return NULL;
 
   g_autofree char *id = safeguard_dispute_make_id ("outcome", stage);
@@ -61,7 +50,7 @@ safeguard_dispute_summarise_new_date (const SafeguardDisputeLog *log,
                                       const SafeguardNewDate *date,
                                       SafeguardPlan *plan)
 {
-  if (!is_redated (log))
+  if (!safeguard_history_has_type (log->result->context.history, SAFEGUARD_EVENT_REDATED))
     return;
 
   g_autoptr (GPtrArray) ids = g_ptr_array_new_with_free_func (g_free);

@@ -81,8 +81,7 @@ safeguard_journey_episode_write (gpointer episode, SafeguardJson *builder)
   safeguard_json_begin_object (builder);
   safeguard_json_add_text (builder, "id", self->id);
   safeguard_json_add_text (builder, "name", self->name);
-  if (self->strand != NULL)
-    safeguard_json_add_text (builder, "strand", self->strand);
+  safeguard_json_add_optional_text (builder, "strand", self->strand);
   safeguard_json_add_day (builder, "from", self->from);
   safeguard_json_add_day (builder, "to", self->to);
   safeguard_json_add_integer (builder, "days", safeguard_journey_episode_get_n_days (self));

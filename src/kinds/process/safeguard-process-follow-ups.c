@@ -80,7 +80,7 @@ static gboolean
 has_list (SafeguardEvent *event, const SafeguardTypedField *field)
 {
   return field->type == SAFEGUARD_TYPED_CHOICES
-         && safeguard_node_get (safeguard_event_peek_payload (event, NULL), field->id) != NULL;
+         && safeguard_event_peek_field (event, field->id) != NULL;
 }
 
 /* A field with the same id in another act asks the same question, as an assessment does before its

@@ -65,16 +65,6 @@ add_events (const Examples *self,
   return TRUE;
 }
 
-static gboolean
-shows (const Examples *self, const char *part)
-{
-  SAFEGUARD_NODE_FOREACH (shown, safeguard_node_get (self->section, "show"))
-    if (g_str_equal (shown->text, part))
-      return TRUE;
-
-  return FALSE;
-}
-
 /* The open tasks and advice that are not yet in @seen, which gets their ids. (transfer full) */
 static char *
 list_new_tasks (const Examples *self, SafeguardResult *result, GHashTable *seen)
@@ -86,8 +76,9 @@ list_new_tasks (const Examples *self, SafeguardResult *result, GHashTable *seen)
     {
       const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
       gboolean is_advice = item->state == SAFEGUARD_ITEM_STATE_ADVICE;
-      gboolean is_coming = shows (self, "later-tasks") && item->state == SAFEGUARD_ITEM_STATE_LATER
-                           && item->due != 0;
+      gboolean is_coming
+          = safeguard_node_list_has (safeguard_node_get (self->section, "show"), "later-tasks")
+            && item->state == SAFEGUARD_ITEM_STATE_LATER && item->due != 0;
 
       if ((!safeguard_item_parts_is_open (item) && !is_coming && !is_advice)
           || !g_hash_table_add (seen, g_strdup (item->id)))
@@ -109,11 +100,13 @@ describe (const Examples *self, SafeguardResult *result, GHashTable *seen)
   g_autofree char *tasks = list_new_tasks (self, result, seen);
   GString *text = g_string_new (NULL);
 
-  if (shows (self, "headline") || *tasks == '\0')
+  if (safeguard_node_list_has (safeguard_node_get (self->section, "show"), "headline")
+      || *tasks == '\0')
     g_string_append (text, safeguard_summary_get_headline (summary));
-  if (shows (self, "tasks"))
+  if (safeguard_node_list_has (safeguard_node_get (self->section, "show"), "tasks"))
     g_string_append (text, tasks);
-  if (shows (self, "rule") && safeguard_summary_get_rule (summary) != NULL)
+  if (safeguard_node_list_has (safeguard_node_get (self->section, "show"), "rule")
+      && safeguard_summary_get_rule (summary) != NULL)
     g_string_append_printf (text, "\n%s", safeguard_summary_get_rule (summary));
 
   return g_strchug (g_string_free (text, FALSE));

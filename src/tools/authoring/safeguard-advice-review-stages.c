@@ -56,7 +56,7 @@ list_usual_words (const SafeguardCaseworkRules *rules, const SafeguardCaseworkSt
 
   safeguard_word_set_add (&words, stage->opened);
   safeguard_word_set_add (&words, stage->closed);
-  SAFEGUARD_CASEWORK_FOREACH (event, safeguard_casework_rule_get (stage, "offers"))
+  SAFEGUARD_NODE_FOREACH (event, safeguard_casework_rule_get (stage, "offers"))
     if (event->text != NULL)
       safeguard_word_set_add (&words,
                               safeguard_casework_rules_find_word (rules, NULL, event->text));

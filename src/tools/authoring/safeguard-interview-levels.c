@@ -8,17 +8,6 @@
 #define BOTH "section-17-or-47"
 #define HARM "likely-significant-harm, significant-harm"
 
-static gboolean
-lists (const SafeguardNode *list, const char *fact)
-{
-  if (list != NULL)
-    SAFEGUARD_NODE_FOREACH (item, list)
-      if (g_strcmp0 (item->text, fact) == 0)
-        return TRUE;
-
-  return FALSE;
-}
-
 /* Danger, significant harm, or a sign that is reason by itself to suspect it. */
 static gboolean
 is_harm (const SafeguardInterview *self, const char *fact)
@@ -27,7 +16,7 @@ is_harm (const SafeguardInterview *self, const char *fact)
                                       "thresholds/duties/immediate-protection/when/any"};
 
   for (guint i = 0; i < G_N_ELEMENTS (paths); i++)
-    if (lists (safeguard_node_find_rule_path (self->national, paths[i]), fact))
+    if (safeguard_node_list_has (safeguard_node_find_rule_path (self->national, paths[i]), fact))
       return TRUE;
 
   return FALSE;

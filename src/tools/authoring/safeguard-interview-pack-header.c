@@ -21,22 +21,13 @@ list_editions (const SafeguardInterview *self, const char *area)
   return safeguard_editions_get_of (safeguard_catalogue_peek_editions (self->catalogue), area);
 }
 
-static guint
-year_of (SafeguardDayNumber number)
-{
-  guint year, month, day;
-
-  safeguard_day_number_to_ymd (number, &year, &month, &day);
-
-  return year;
-}
-
 /* Whether @pack is an earlier attempt at the same document. The new pack then takes its id. */
 static gboolean
 is_earlier_attempt (const SafeguardPack *pack, SafeguardDayNumber from)
 {
   return !safeguard_pack_is_published (pack) && safeguard_pack_get_to (pack) == 0
-         && year_of (safeguard_pack_get_from (pack)) == year_of (from);
+         && safeguard_day_number_get_year (safeguard_pack_get_from (pack))
+                == safeguard_day_number_get_year (from);
 }
 
 /* The latest edition in force on or after @from. A published pack that is only partial does not
@@ -201,7 +192,8 @@ safeguard_reply_read_first_day (const SafeguardInterview *interview,
     safeguard_reply_refuse (reply,
                             "That is not a valid date. Include the year, for example 1 April 2027, "
                             "1/4/27, April 2027 or 2027.");
-  else if (year_of (day) <= FIRST_YEAR || year_of (day) > LAST_YEAR)
+  else if (safeguard_day_number_get_year (day) <= FIRST_YEAR
+           || safeguard_day_number_get_year (day) > LAST_YEAR)
     safeguard_reply_refuse (reply, "The start date must be in a year from %d to %d.",
                             FIRST_YEAR + 1, LAST_YEAR);
   else if (area != NULL && find_overlapping_edition (interview, area, day) != NULL)
@@ -225,7 +217,9 @@ find_free_day (const SafeguardInterview *self, const char *area)
   const GPtrArray *national = list_editions (self, NATIONAL);
   SafeguardDayNumber day = self->today;
 
-  if (national->len > 0 && (day == 0 || year_of (day) <= FIRST_YEAR || year_of (day) > LAST_YEAR))
+  if (national->len > 0
+      && (day == 0 || safeguard_day_number_get_year (day) <= FIRST_YEAR
+          || safeguard_day_number_get_year (day) > LAST_YEAR))
     day = safeguard_pack_get_from (g_ptr_array_index (national, national->len - 1));
 
   const SafeguardPack *other = find_overlapping_edition (self, area, day);
@@ -240,7 +234,8 @@ static const char *
 make_id (SafeguardNewPack *self, const char *area, SafeguardDayNumber from, const char *iso)
 {
   const GPtrArray *editions = list_editions (self->interview, area);
-  const char *id = safeguard_new_pack_print (self, "%s-%u", area, year_of (from));
+  const char *id
+      = safeguard_new_pack_print (self, "%s-%u", area, safeguard_day_number_get_year (from));
 
   for (guint i = 0; i < editions->len; i++)
     if (is_earlier_attempt (g_ptr_array_index (editions, i), from))

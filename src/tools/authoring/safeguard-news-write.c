@@ -71,7 +71,7 @@ list_dependent_areas (const SafeguardNews *self, const char *area, const GPtrArr
   while (g_hash_table_iter_next (&iter, &name, NULL))
     if (!g_hash_table_contains (left_out, name))
       g_ptr_array_add (areas, name);
-  g_ptr_array_sort (areas, safeguard_catalogue_compare_names);
+  g_ptr_array_sort (areas, safeguard_compare_strings);
 
   return areas;
 }

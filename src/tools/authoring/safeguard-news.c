@@ -92,7 +92,7 @@ find_altered (Making *self)
         else if (other == NULL)
           add_altered (self, pack, NULL);
       }
-  g_ptr_array_sort (areas, safeguard_catalogue_compare_names);
+  g_ptr_array_sort (areas, safeguard_compare_strings);
   g_ptr_array_insert (areas, 0, (gpointer)SAFEGUARD_NEWS_NATIONAL);
 
   return areas;

@@ -108,7 +108,6 @@ const char *safeguard_own_form_copy_rule (SafeguardOwnForm *self,
                                           const char *more);
 gboolean safeguard_own_is_model (const SafeguardPack *pack);
 gboolean safeguard_own_is_national (const SafeguardPack *pack);
-const SafeguardRule *safeguard_own_find_rule (const GArray *rules, const char *id);
 /* Read a number from 2 to 9, and one from 1 to 60. */
 SafeguardReplyReader safeguard_own_read_length, safeguard_own_read_count;
 

@@ -126,16 +126,6 @@ safeguard_own_is_national (const SafeguardPack *pack)
              && g_str_equal (safeguard_pack_get_area (pack), "england"));
 }
 
-const SafeguardRule *
-safeguard_own_find_rule (const GArray *rules, const char *id)
-{
-  for (guint i = 0; i < rules->len; i++)
-    if (g_strcmp0 (g_array_index (rules, SafeguardRule, i).id, id) == 0)
-      return &g_array_index (rules, SafeguardRule, i);
-
-  return NULL;
-}
-
 static SafeguardOwnRow *
 get_last_row (SafeguardOwnForm *self)
 {

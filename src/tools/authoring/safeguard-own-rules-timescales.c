@@ -158,7 +158,7 @@ safeguard_own_form_add_reviews (SafeguardOwnForm *self)
   g_autoptr (GArray) steps = g_array_new (FALSE, FALSE, sizeof (Step));
 
   self->subject = "Rapid reviews";
-  add_review_step (self, steps, safeguard_own_find_rule (rules, "notify-panel"));
+  add_review_step (self, steps, safeguard_rules_find (rules, "notify-panel"));
   for (guint i = 0; i < rules->len; i++)
     {
       const SafeguardRule *rule = &g_array_index (rules, SafeguardRule, i);
@@ -167,7 +167,7 @@ safeguard_own_form_add_reviews (SafeguardOwnForm *self)
           && !g_str_equal (rule->id, "rapid-review"))
         add_review_step (self, steps, rule);
     }
-  add_review_step (self, steps, safeguard_own_find_rule (rules, "rapid-review"));
+  add_review_step (self, steps, safeguard_rules_find (rules, "rapid-review"));
   for (guint i = 0; i < steps->len; i++)
     check_order (self, steps, &g_array_index (steps, Step, i));
 }
@@ -213,7 +213,7 @@ find_timescale (const Process *process, const SafeguardRule *stage)
 
   for (guint i = 0; clocks != NULL && clocks[i] != NULL; i++)
     {
-      const SafeguardRule *rule = safeguard_own_find_rule (process->timescales, clocks[i]);
+      const SafeguardRule *rule = safeguard_rules_find (process->timescales, clocks[i]);
       const char *limit = rule != NULL ? safeguard_node_say (rule->node, "limit") : NULL;
       const char *starts = rule != NULL ? safeguard_node_say (rule->node, "starts") : NULL;
 

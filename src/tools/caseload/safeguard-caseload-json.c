@@ -50,8 +50,7 @@ write_measure (const SafeguardCaseload *self, SafeguardMeasure *item, SafeguardJ
   safeguard_json_begin_object (builder);
   safeguard_json_add_text (builder, "id", safeguard_measure_get_id (item));
   safeguard_json_add_text (builder, "name", safeguard_measure_get_name (item));
-  if (safeguard_measure_get_group (item) != NULL)
-    safeguard_json_add_text (builder, "group", safeguard_measure_get_group (item));
+  safeguard_json_add_optional_text (builder, "group", safeguard_measure_get_group (item));
   write_figures (item, builder);
   safeguard_json_add_text (builder, "counted", safeguard_measure_get_counted (item));
   if (safeguard_measure_get_group (item) == NULL && safeguard_care_is_measure (kind))
@@ -92,8 +91,7 @@ write_file (gpointer item, SafeguardJson *builder)
   safeguard_json_add_text (builder, "name", file->name);
   safeguard_json_add_text (builder, "kind", file->kind);
   safeguard_json_add_integer (builder, "children", file->n_children);
-  if (file->not_read != NULL)
-    safeguard_json_add_text (builder, "not_read", file->not_read);
+  safeguard_json_add_optional_text (builder, "not_read", file->not_read);
   if (file->ignored != NULL)
     safeguard_json_add_texts (builder, "ignored", (const char *const *)file->ignored);
   safeguard_json_set_name (builder, "columns");
@@ -141,11 +139,9 @@ write_faults (const SafeguardCaseRows *rows, SafeguardJson *builder)
         safeguard_json_add_integer (builder, "row", fault->row);
       else
         safeguard_json_add_integer (builder, "line", safeguard_issue_get_line (fault->issue));
-      if (safeguard_issue_get_path (fault->issue) != NULL)
-        safeguard_json_add_text (builder, "column", safeguard_issue_get_path (fault->issue));
+      safeguard_json_add_optional_text (builder, "column", safeguard_issue_get_path (fault->issue));
       safeguard_json_add_text (builder, "message", safeguard_issue_get_message (fault->issue));
-      if (costs[fault->cost] != NULL)
-        safeguard_json_add_text (builder, "left_out", costs[fault->cost]);
+      safeguard_json_add_optional_text (builder, "left_out", costs[fault->cost]);
       safeguard_json_end_object (builder);
     }
   safeguard_json_end_array (builder);

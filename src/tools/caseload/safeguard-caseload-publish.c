@@ -516,8 +516,7 @@ write_measures (const Publication *self, GHashTable *named, SafeguardJson *build
       safeguard_json_add_text (builder, "id", safeguard_measure_entries[row->kind].id);
       safeguard_json_add_text (builder, "name",
                                safeguard_caseload_get_measure_name (self->caseload, row->kind));
-      if (row->group != NULL)
-        safeguard_json_add_text (builder, "group", row->group);
+      safeguard_json_add_optional_text (builder, "group", row->group);
       write_number (builder, "numerator", row->numerator);
       write_number (builder, "denominator", row->denominator);
       safeguard_scope_write (&scope, builder);
@@ -549,8 +548,7 @@ safeguard_caseload_write_published (const SafeguardCaseload *self,
   write_measures (&publication, named, builder);
   if (self->published->len > 0)
     safeguard_json_add_text (builder, "published_by", SAFEGUARD_PUBLISHED_CREDIT);
-  if (unnamed != NULL)
-    safeguard_json_add_text (builder, "unnamed_groups", unnamed);
+  safeguard_json_add_optional_text (builder, "unnamed_groups", unnamed);
   safeguard_caseload_write_activity (self, activity, builder);
   safeguard_json_end_object (builder);
   publication_clear (&publication);

@@ -115,11 +115,8 @@ choose_rows (SafeguardOffice *self,
       guint guess = is_marked ? 0 : 2;
 
       for (guint i = guess; i < guess + 3; i++)
-        {
-          g_ptr_array_add (answers, (gpointer)choices[i % 3][0]);
-          g_ptr_array_add (answers, (gpointer)safeguard_office_print (self, "money %s = %s", name,
-                                                                      choices[i % 3][1]));
-        }
+        safeguard_office_add_answer (self, answers, choices[i % 3][0], "money %s = %s", name,
+                                     choices[i % 3][1]);
 
       SafeguardYearQuestion *question = safeguard_office_ask_about_money (
           self, safeguard_office_place (&(SafeguardOfficeLine){self, table, whole->row}, NULL),

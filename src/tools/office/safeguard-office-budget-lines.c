@@ -444,10 +444,8 @@ ask_side (Reader *self, const SafeguardBudgetLine *line)
     {
       guint k = i < 2 ? i ^ guess : i;
 
-      g_ptr_array_add (answers, (gpointer)choices[k][0]);
-      g_ptr_array_add (answers, (gpointer)safeguard_office_print (
-                                    office, "money %s = %s",
-                                    safeguard_office_key (office, line->label), choices[k][1]));
+      safeguard_office_add_answer (office, answers, choices[k][0], "money %s = %s",
+                                   safeguard_office_key (office, line->label), choices[k][1]);
     }
 
   SafeguardYearQuestion *question = safeguard_office_ask_about_money (
@@ -486,12 +484,8 @@ safeguard_office_doubt_sum (SafeguardOffice *self,
   if (is_only_sum || safeguard_office_get_mapped (self, "money", line->label) != NULL)
     return FALSE;
   for (guint i = 0; i < G_N_ELEMENTS (choices); i++)
-    {
-      g_ptr_array_add (answers, (gpointer)choices[i][0]);
-      g_ptr_array_add (answers, (gpointer)safeguard_office_print (
-                                    self, "money %s = %s", safeguard_office_key (self, line->label),
-                                    choices[i][1]));
-    }
+    safeguard_office_add_answer (self, answers, choices[i][0], "money %s = %s",
+                                 safeguard_office_key (self, line->label), choices[i][1]);
 
   SafeguardYearQuestion *question = safeguard_office_ask_about_money (
       self, safeguard_office_place (&(SafeguardOfficeLine){self, table, line->row}, NULL),
@@ -528,12 +522,8 @@ ask_if_spent (Reader *self, const SafeguardBudgetLine *line)
   g_autoptr (GPtrArray) answers = g_ptr_array_new ();
 
   for (guint i = 0; i < (line->is_brought_forward ? 3 : 2); i++)
-    {
-      g_ptr_array_add (answers, (gpointer)choices[i][0]);
-      g_ptr_array_add (answers, (gpointer)safeguard_office_print (
-                                    office, "money %s = %s",
-                                    safeguard_office_key (office, line->label), choices[i][1]));
-    }
+    safeguard_office_add_answer (office, answers, choices[i][0], "money %s = %s",
+                                 safeguard_office_key (office, line->label), choices[i][1]);
 
   SafeguardYearQuestion *question = safeguard_office_ask_about_money (
       office, safeguard_office_place (&(SafeguardOfficeLine){office, self->table, line->row}, NULL),

@@ -177,10 +177,10 @@ ask (const SafeguardOfficeLine *line, guint look)
   const char *kind = line->table->kind->name, *subject = line->table->colours->subjects[look];
   g_autoptr (GPtrArray) answers = g_ptr_array_new ();
 
-  g_ptr_array_add (answers, (gpointer) "Yes, they are closed");
-  g_ptr_array_add (answers, (gpointer)safeguard_office_print (self, "colour %s = closed", subject));
-  g_ptr_array_add (answers, (gpointer) "No, they are still open");
-  g_ptr_array_add (answers, (gpointer)safeguard_office_print (self, "colour %s = open", subject));
+  safeguard_office_add_answer (self, answers, "Yes, they are closed", "colour %s = closed",
+                               subject);
+  safeguard_office_add_answer (self, answers, "No, they are still open", "colour %s = open",
+                               subject);
 
   SafeguardYearQuestion *question = safeguard_office_ask (
       self, safeguard_office_place (line, NULL),

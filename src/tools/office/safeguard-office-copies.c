@@ -236,18 +236,6 @@ compare_copies (gconstpointer one, gconstpointer other)
   return (a->facts->len < b->facts->len) - (a->facts->len > b->facts->len);
 }
 
-static guint
-find_named_year (const SafeguardOfficeTable *table)
-{
-  const char *name;
-  guint year = 0;
-
-  for (guint i = 0; year == 0 && (name = safeguard_office_table_name (table, i)) != NULL; i++)
-    year = safeguard_office_find_year (name);
-
-  return year;
-}
-
 /* Two groups may meet on one date, and two years may have the same budget. */
 static gboolean
 are_about_different_things (const Copy *copy, const Copy *kept)
@@ -260,7 +248,8 @@ are_about_different_things (const Copy *copy, const Copy *kept)
   if (copy->latest != 0 || (copy->is_log && !safeguard_office_table_is (a, "fund")))
     return FALSE;
 
-  guint year = find_named_year (a), other = find_named_year (b);
+  guint year = safeguard_office_table_find_named_year (a),
+        other = safeguard_office_table_find_named_year (b);
 
   return year != 0 && other != 0 && year != other;
 }
@@ -312,10 +301,8 @@ ask_about_copy (SafeguardOffice *self,
 
   if (safeguard_office_get_mapped (self, "copy", name) != NULL)
     return;
-  g_ptr_array_add (answers, (gpointer) "yes");
-  g_ptr_array_add (answers, (gpointer)safeguard_office_print (self, "copy %s = yes", name));
-  g_ptr_array_add (answers, (gpointer) "no, use both tables in full");
-  g_ptr_array_add (answers, (gpointer)safeguard_office_print (self, "copy %s = no", name));
+  safeguard_office_add_answer (self, answers, "yes", "copy %s = yes", name);
+  safeguard_office_add_answer (self, answers, "no, use both tables in full", "copy %s = no", name);
 
   SafeguardYearQuestion *question
       = safeguard_office_ask (self, safeguard_office_table_place (table, NULL), asks, answers);

@@ -102,8 +102,7 @@ ask_unit (const SafeguardOfficeLine *line,
 
   if (g_strcmp0 (safeguard_office_get_mapped (self, "money", subject), "pounds") == 0)
     return;
-  g_ptr_array_add (answers, (gpointer) "they are in pounds");
-  g_ptr_array_add (answers, (gpointer)safeguard_office_print (self, "money %s = pounds", subject));
+  safeguard_office_add_answer (self, answers, "they are in pounds", "money %s = pounds", subject);
   safeguard_office_warn (
       self, at,
       safeguard_office_print (
@@ -188,11 +187,10 @@ safeguard_office_check_hidden_rows (SafeguardOffice *self, SafeguardOfficeTable 
       remove_hidden_rows (self, table, n);
       return;
     }
-  g_ptr_array_add (answers, (gpointer) "yes, count them: they are only folded away");
-  g_ptr_array_add (answers, (gpointer)safeguard_office_print (self, "money %s = read", subject));
-  g_ptr_array_add (answers, (gpointer) "no, count only the rows that are shown");
-  g_ptr_array_add (answers,
-                   (gpointer)safeguard_office_print (self, "money %s = leave-out", subject));
+  safeguard_office_add_answer (self, answers, "yes, count them: they are only folded away",
+                               "money %s = read", subject);
+  safeguard_office_add_answer (self, answers, "no, count only the rows that are shown",
+                               "money %s = leave-out", subject);
 
   SafeguardYearQuestion *question
       = safeguard_office_ask_about_money (self, at,
@@ -239,11 +237,9 @@ ask_about_unpaid_rows (SafeguardOffice *self, SafeguardCellPlace at, const char 
 {
   g_autoptr (GPtrArray) answers = g_ptr_array_new ();
 
-  g_ptr_array_add (answers, (gpointer) "no, leave them out");
-  g_ptr_array_add (answers,
-                   (gpointer)safeguard_office_print (self, "money %s = leave-out", subject));
-  g_ptr_array_add (answers, (gpointer) "yes, count them");
-  g_ptr_array_add (answers, (gpointer)safeguard_office_print (self, "money %s = read", subject));
+  safeguard_office_add_answer (self, answers, "no, leave them out", "money %s = leave-out",
+                               subject);
+  safeguard_office_add_answer (self, answers, "yes, count them", "money %s = read", subject);
 
   return safeguard_office_ask_about_money (
       self, at,

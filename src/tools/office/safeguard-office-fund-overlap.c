@@ -151,11 +151,8 @@ ask_which (SafeguardOffice *self, const Share *kept, const Share *other, const c
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (choices); i++)
-    {
-      g_ptr_array_add (answers, (gpointer)choices[i][0]);
-      g_ptr_array_add (answers, (gpointer)safeguard_office_print (self, "money %s = %s", subject,
-                                                                  choices[i][1]));
-    }
+    safeguard_office_add_answer (self, answers, choices[i][0], "money %s = %s", subject,
+                                 choices[i][1]);
 
   SafeguardYearQuestion *question = safeguard_office_ask (
       self, get_place (self, other),

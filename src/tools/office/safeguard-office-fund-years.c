@@ -98,12 +98,12 @@ choose_year (SafeguardOffice *self,
           keep_year (self, table, column, years[i]);
           return;
         }
-      g_ptr_array_add (answers, (gpointer)safeguard_office_print (self, "only %s", years[i]));
-      g_ptr_array_add (answers,
-                       (gpointer)safeguard_office_print (self, "years %s = %s", name, years[i]));
+      safeguard_office_add_answer (self, answers,
+                                   safeguard_office_print (self, "only %s", years[i]),
+                                   "years %s = %s", name, years[i]);
     }
-  g_ptr_array_add (answers, (gpointer) "all of them, added together");
-  g_ptr_array_add (answers, (gpointer)safeguard_office_print (self, "years %s = all", name));
+  safeguard_office_add_answer (self, answers, "all of them, added together", "years %s = all",
+                               name);
   safeguard_office_warn (
       self, at, "the rows are for several years, and those with no date are added together");
   safeguard_office_ask_about_money (

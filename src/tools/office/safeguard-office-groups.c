@@ -464,9 +464,7 @@ ask_first (SafeguardOffice *self)
 
   SAFEGUARD_OFFICE_FOREACH (SafeguardYearGroup, group, self->records->groups)
     {
-      g_ptr_array_add (answers, (gpointer)group->name);
-      g_ptr_array_add (answers,
-                       (gpointer)safeguard_office_print (self, "first group = %s", group->name));
+      safeguard_office_add_answer (self, answers, group->name, "first group = %s", group->name);
     }
   safeguard_office_ask (self, g_array_index (self->records->groups, SafeguardYearGroup, 0).at,
                         "Which group do the others report to?", answers);

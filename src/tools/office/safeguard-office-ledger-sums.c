@@ -214,9 +214,8 @@ ask_role (const SafeguardOfficeLine *line, const SafeguardMoneyRow *row, const c
     {
       guint k = i < 2 && is_counted ? 1 - i : i;
 
-      g_ptr_array_add (answers, (gpointer)choices[k][0]);
-      g_ptr_array_add (answers, (gpointer)safeguard_office_print (self, "money %s = %s", subject,
-                                                                  choices[k][1]));
+      safeguard_office_add_answer (self, answers, choices[k][0], "money %s = %s", subject,
+                                   choices[k][1]);
     }
 
   SafeguardYearQuestion *question = safeguard_office_ask_about_money (

@@ -151,11 +151,8 @@ ask (const SafeguardOfficeLine *line,
   for (int is_guess = TRUE; is_guess >= FALSE; is_guess--)
     for (guint i = 0; i < G_N_ELEMENTS (meanings); i++)
       if ((meanings[i].mark == guess) == is_guess)
-        {
-          g_ptr_array_add (answers, (gpointer)meanings[i].word);
-          g_ptr_array_add (answers, (gpointer)safeguard_office_print (self, "mark %s = %s", subject,
-                                                                      meanings[i].word));
-        }
+        safeguard_office_add_answer (self, answers, meanings[i].word, "mark %s = %s", subject,
+                                     meanings[i].word);
 
   SafeguardYearQuestion *question = safeguard_office_ask (
       self, safeguard_office_place_in (line, column),
@@ -199,9 +196,7 @@ ask_about_unreadable (const SafeguardOfficeLine *line, const SafeguardOfficeColu
     {
       const char *word = meanings[(i > 0 ? i : G_N_ELEMENTS (meanings)) - 1].word;
 
-      g_ptr_array_add (answers, (gpointer)word);
-      g_ptr_array_add (answers,
-                       (gpointer)safeguard_office_print (self, "mark %s = %s", name, word));
+      safeguard_office_add_answer (self, answers, word, "mark %s = %s", name, word);
     }
 
   SafeguardYearQuestion *question = safeguard_office_ask (

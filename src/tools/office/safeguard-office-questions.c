@@ -6,17 +6,6 @@
 
 #define MAX_ALTERNATIVES 7
 
-static void
-add_answer (SafeguardOffice *self,
-            GPtrArray *answers,
-            const char *choice,
-            const char *subject,
-            const char *value)
-{
-  g_ptr_array_add (answers, (gpointer)choice);
-  g_ptr_array_add (answers, (gpointer)safeguard_office_print (self, "%s = %s", subject, value));
-}
-
 /* Several tables may share the question. */
 static void
 add_affected (SafeguardYearQuestion *question,
@@ -172,11 +161,12 @@ ask_column (SafeguardOffice *self,
                                                 safeguard_office_name_column (self, table, column));
   const char *name = describe_column (self, column);
 
-  add_answer (self, answers, "yes", subject,
-              column->field != NULL ? column->field->name : "nothing");
+  safeguard_office_add_answer (self, answers, "yes", "%s = %s", subject,
+                               column->field != NULL ? column->field->name : "nothing");
   if (first != NULL)
-    add_answer (self, answers, safeguard_office_print (self, "no, it is %s", first->meaning),
-                subject, first->name);
+    safeguard_office_add_answer (self, answers,
+                                 safeguard_office_print (self, "no, it is %s", first->meaning),
+                                 "%s = %s", subject, first->name);
   for (int importance = SAFEGUARD_FIELD_DECIDES; importance >= 0; importance--)
     for (guint i = 0; i < table->kind->fields->len && answers->len / 2 <= MAX_ALTERNATIVES; i++)
       {
@@ -184,11 +174,12 @@ ask_column (SafeguardOffice *self,
 
         if ((int)field->importance == importance && field != first
             && could_mean (self, table, column, field))
-          add_answer (self, answers, safeguard_office_print (self, "no, it is %s", field->meaning),
-                      subject, field->name);
+          safeguard_office_add_answer (
+              self, answers, safeguard_office_print (self, "no, it is %s", field->meaning),
+              "%s = %s", subject, field->name);
       }
   if (column->field != NULL)
-    add_answer (self, answers, "none of these", subject, "nothing");
+    safeguard_office_add_answer (self, answers, "none of these", "%s = %s", subject, "nothing");
 
   /* If the heading is a known name, the question makes no sense without the reason. */
   const char *but
@@ -416,19 +407,20 @@ safeguard_office_ask_kind (SafeguardOffice *self, const SafeguardOfficeTable *ta
     {
       asks = safeguard_office_print (self, "I read this table as %s. Is that right?",
                                      table->kind->meaning);
-      add_answer (self, answers, "yes", subject, table->kind->name);
+      safeguard_office_add_answer (self, answers, "yes", "%s = %s", subject, table->kind->name);
     }
   for (guint i = 0; i < kinds->len; i++)
     {
       const SafeguardOfficeKind *kind = kinds->pdata[i];
 
       if (kind != table->kind && (table->rival == NULL || kind == table->rival))
-        add_answer (self, answers,
-                    safeguard_office_print (self, "%s%s", table->kind != NULL ? "no, it is " : "",
-                                            kind->meaning),
-                    subject, kind->name);
+        safeguard_office_add_answer (
+            self, answers,
+            safeguard_office_print (self, "%s%s", table->kind != NULL ? "no, it is " : "",
+                                    kind->meaning),
+            "%s = %s", subject, kind->name);
     }
-  add_answer (self, answers, "none of these", subject, "nothing");
+  safeguard_office_add_answer (self, answers, "none of these", "%s = %s", subject, "nothing");
 
   SafeguardYearQuestion *question
       = safeguard_office_ask (self, safeguard_office_table_place (table, NULL), asks, answers);
@@ -451,4 +443,18 @@ void
 safeguard_office_sort_questions (SafeguardOffice *self)
 {
   g_array_sort (self->records->questions, compare_questions);
+}
+
+void
+safeguard_office_add_answer (
+    SafeguardOffice *self, GPtrArray *answers, const char *choice, const char *format, ...)
+{
+  va_list args;
+
+  va_start (args, format);
+  g_autofree char *line = g_strdup_vprintf (format, args);
+  va_end (args);
+
+  g_ptr_array_add (answers, (gpointer)choice);
+  g_ptr_array_add (answers, (gpointer)safeguard_office_print (self, "%s", line));
 }

@@ -88,11 +88,7 @@ make_key (const char *title, const char *agency, guint number)
 static const char *
 find_title (SafeguardResult *result)
 {
-  const GPtrArray *events = safeguard_history_get_events (result->context.history);
-  const char *title = NULL;
-
-  for (guint i = 0; title == NULL && i < events->len; i++)
-    title = safeguard_event_peek_particular (events->pdata[i], "about");
+  const char *title = safeguard_history_find_particular (result->context.history, "about");
 
   return title != NULL ? title : "Training";
 }

@@ -145,8 +145,7 @@ safeguard_office_ask_unreadable (SafeguardOffice *self,
                           ? "the amount"
                           : safeguard_office_print (self, "%u amounts, starting", cells->len);
 
-  g_ptr_array_add (answers, (gpointer) "no money is missing");
-  g_ptr_array_add (answers, (gpointer)safeguard_office_print (self, "money %s = nothing", name));
+  safeguard_office_add_answer (self, answers, "no money is missing", "money %s = nothing", name);
 
   SafeguardYearQuestion *question = safeguard_office_ask_about_money (
       self,

@@ -82,10 +82,8 @@ ask_about_amounts (SafeguardOffice *self,
 {
   g_autoptr (GPtrArray) answers = g_ptr_array_new ();
 
-  g_ptr_array_add (answers, (gpointer) "no money is missing");
-  g_ptr_array_add (answers, (gpointer)safeguard_office_print (
-                                self, "column %s = nothing",
-                                safeguard_office_name_column (self, table, column)));
+  safeguard_office_add_answer (self, answers, "no money is missing", "column %s = nothing",
+                               safeguard_office_name_column (self, table, column));
   safeguard_office_ask_about_money (
       self, safeguard_office_table_place (table, column),
       safeguard_office_print (

@@ -243,17 +243,7 @@ safeguard_report_write_wanted_totals (const SafeguardYearlyReport *self, Safegua
 {
   g_autoptr (SafeguardListing) listing = safeguard_report_list_wanted_totals (self);
 
-  safeguard_json_begin_list (builder, listing->id);
-  for (guint row = 0; row < safeguard_listing_get_n_rows (listing); row++)
-    {
-      safeguard_json_begin_object (builder);
-      for (guint i = 0; i < listing->columns->len; i++)
-        safeguard_json_add_text (builder,
-                                 g_array_index (listing->columns, SafeguardListingColumn, i).id,
-                                 safeguard_listing_get_cell (listing, row, i)->text);
-      safeguard_json_end_object (builder);
-    }
-  safeguard_json_end_array (builder);
+  safeguard_listing_write_rows (listing, listing->id, builder);
 }
 
 SafeguardListing *

@@ -7,6 +7,7 @@
 #include "safeguard-draft-private.h"
 #include "safeguard-encoding-private.h"
 #include "safeguard-ledger-private.h"
+#include "safeguard-names-private.h"
 #include "safeguard-office-report-files-private.h"
 #include "safeguard-office-words-private.h"
 #include "safeguard-organisation-private.h"
@@ -65,28 +66,6 @@ read_words (SafeguardYearlyReport *report, const char *name, GBytes *bytes)
   return text != NULL && *text != '\0' ? g_string_chunk_insert (report->texts, text) : NULL;
 }
 
-/* Turns "Children's Services" into "childrens-services". (transfer full) */
-static char *
-to_stem (const char *name)
-{
-  g_autofree char *plain = g_str_to_ascii (name, "C");
-  GString *stem = g_string_new (NULL);
-  gboolean is_apart = FALSE;
-
-  for (const char *letter = plain; *letter != '\0'; letter++)
-    if (g_ascii_isalnum (*letter))
-      {
-        if (is_apart && stem->len > 0)
-          g_string_append_c (stem, '-');
-        g_string_append_c (stem, g_ascii_tolower (*letter));
-        is_apart = FALSE;
-      }
-    else if (*letter != '\'')
-      is_apart = TRUE;
-
-  return g_string_free (stem, FALSE);
-}
-
 void
 safeguard_report_add_written (SafeguardYearlyReport *self,
                               const char *id,
@@ -100,7 +79,7 @@ safeguard_report_add_written (SafeguardYearlyReport *self,
 static SafeguardReportSection *
 add_agency (SafeguardYearlyReport *report, const char *agency)
 {
-  g_autofree char *stem = to_stem (agency);
+  g_autofree char *stem = safeguard_name_to_slug (agency);
 
   if (safeguard_report_find_section (report, stem) == NULL)
     {
@@ -120,7 +99,7 @@ to_file_stem (const char *name)
   g_autofree char *typed
       = g_strndup (name, ending != NULL ? (gsize)(ending - name) : strlen (name));
 
-  return to_stem (typed);
+  return safeguard_name_to_slug (typed);
 }
 
 /* The only one of @agencies that a general word for a safeguarding partner can mean, as "police"
@@ -158,7 +137,7 @@ find_agency (const SafeguardReportMaking *self, const char *stem)
 
   for (guint i = 0; i < agencies->len; i++)
     {
-      g_autofree char *its = to_stem (agencies->pdata[i]);
+      g_autofree char *its = safeguard_name_to_slug (agencies->pdata[i]);
 
       if (strcmp (its, stem) == 0)
         return agencies->pdata[i];

@@ -44,10 +44,8 @@ write_attendance (gpointer item, SafeguardJson *json)
   safeguard_json_add_text (json, "person", person);
   safeguard_json_add_text (json, "as",
                            draft->as == SAFEGUARD_PRESENCE_MEMBER ? "member" : "substitute");
-  if (draft->agency != NULL)
-    safeguard_json_add_text (json, "agency", draft->agency);
-  if (draft->role != NULL)
-    safeguard_json_add_text (json, "role", draft->role);
+  safeguard_json_add_optional_text (json, "agency", draft->agency);
+  safeguard_json_add_optional_text (json, "role", draft->role);
   safeguard_json_end_object (json);
 }
 
