@@ -20,14 +20,13 @@ write_merged (gpointer merge, SafeguardJson *json)
   const Merge *self = merge;
 
   safeguard_json_begin_object (json);
-  if (self->old != NULL)
-    SAFEGUARD_NODE_FOREACH (value, self->old)
-      {
-        const SafeguardNode *change = safeguard_node_get (self->changes, value->key);
+  SAFEGUARD_NODE_FOREACH (value, self->old)
+    {
+      const SafeguardNode *change = safeguard_node_get (self->changes, value->key);
 
-        if (change == NULL || !safeguard_node_is_nothing (change))
-          safeguard_field_write_member (change != NULL ? change : value, json);
-      }
+      if (change == NULL || !safeguard_node_is_nothing (change))
+        safeguard_field_write_member (change != NULL ? change : value, json);
+    }
   SAFEGUARD_NODE_FOREACH (value, self->changes)
     if (!safeguard_node_is_nothing (value) && safeguard_node_get (self->old, value->key) == NULL)
       safeguard_field_write_member (value, json);

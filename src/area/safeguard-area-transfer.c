@@ -178,8 +178,6 @@ find_missing_overlay (SafeguardArea *area, const SafeguardNode *map)
 {
   const SafeguardNode *ids = safeguard_node_get (map, OVERLAYS);
 
-  if (ids == NULL)
-    return NULL;
   SAFEGUARD_NODE_FOREACH (id, ids)
     if (id->kind == SAFEGUARD_NODE_SCALAR
         && safeguard_editions_find (peek_editions (area), id->text) == NULL)
@@ -248,12 +246,11 @@ write_fields (gpointer transfer, SafeguardJson *json)
   safeguard_json_add_text (json, "from", safeguard_area_get_id (self->from));
   safeguard_json_add_text (json, "to", safeguard_area_get_id (self->to));
   write_overlays (self->from, self->overlays, json);
-  if (self->fields != NULL)
-    SAFEGUARD_NODE_FOREACH (field, self->fields)
-      {
-        safeguard_json_set_name (json, field->key);
-        safeguard_field_write_value (field, json);
-      }
+  SAFEGUARD_NODE_FOREACH (field, self->fields)
+    {
+      safeguard_json_set_name (json, field->key);
+      safeguard_field_write_value (field, json);
+    }
   safeguard_json_end_object (json);
 }
 

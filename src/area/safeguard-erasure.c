@@ -154,10 +154,9 @@ is_same_field (const char *one, const char *other)
 static gboolean
 is_chosen (const Erasing *self, const char *name)
 {
-  if (self->only != NULL)
-    SAFEGUARD_NODE_FOREACH (item, self->only)
-      if (is_same_field (item->text, name))
-        return TRUE;
+  SAFEGUARD_NODE_FOREACH (item, self->only)
+    if (is_same_field (item->text, name))
+      return TRUE;
 
   return g_str_equal (name, SAFEGUARD_FIELD_REASON);
 }
@@ -461,10 +460,9 @@ erase_replaced (Erasing *self, GError **error)
 static gboolean
 is_given (const Erasing *self, const SafeguardFields *fields, const char *name)
 {
-  if (self->change->fields != NULL)
-    SAFEGUARD_NODE_FOREACH (value, self->change->fields)
-      if (safeguard_fields_find (fields, value->key) == safeguard_fields_find (fields, name))
-        return TRUE;
+  SAFEGUARD_NODE_FOREACH (value, self->change->fields)
+    if (safeguard_fields_find (fields, value->key) == safeguard_fields_find (fields, name))
+      return TRUE;
 
   return FALSE;
 }

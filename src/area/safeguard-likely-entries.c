@@ -322,8 +322,6 @@ is_unasked_all_clear (const SafeguardTypedEntry *entry, const SafeguardFields *e
   const SafeguardNode *all_clears
       = safeguard_node_get (safeguard_entry_names_get ("all-clears"), entry->kind);
 
-  if (all_clears == NULL)
-    return FALSE;
   SAFEGUARD_NODE_FOREACH (listed, all_clears)
     if (g_str_equal (listed->text, event->type))
       return safeguard_name_adds_negative (entry->type, event->type);

@@ -34,10 +34,9 @@ index_items (const SafeguardNode *list)
 {
   GHashTable *names = g_hash_table_new (g_str_hash, g_str_equal);
 
-  if (list != NULL)
-    SAFEGUARD_NODE_FOREACH (item, list)
-      if (name_item (item) != NULL)
-        g_hash_table_add (names, (gpointer)name_item (item));
+  SAFEGUARD_NODE_FOREACH (item, list)
+    if (name_item (item) != NULL)
+      g_hash_table_add (names, (gpointer)name_item (item));
 
   return names;
 }

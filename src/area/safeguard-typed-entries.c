@@ -45,9 +45,8 @@ safeguard_fields_add_typed (SafeguardFields *fields, const SafeguardTypedEvent *
       field->is_topic = typed->is_topic;
       field->min = typed->min;
       field->max = typed->max;
-      if (typed->choices != NULL)
-        SAFEGUARD_NODE_FOREACH (choice, typed->choices)
-          safeguard_field_add_choice (field, choice->key, choice->text);
+      SAFEGUARD_NODE_FOREACH (choice, typed->choices)
+        safeguard_field_add_choice (field, choice->key, choice->text);
     }
 }
 

@@ -165,10 +165,9 @@ is_synonym (const char *typed, const char *ours)
 {
   const SafeguardNode *synonyms = safeguard_node_get (safeguard_entry_names_get ("synonyms"), ours);
 
-  if (synonyms != NULL)
-    SAFEGUARD_NODE_FOREACH (synonym, synonyms)
-      if (has_same_stem (typed, synonym->text))
-        return TRUE;
+  SAFEGUARD_NODE_FOREACH (synonym, synonyms)
+    if (has_same_stem (typed, synonym->text))
+      return TRUE;
 
   return FALSE;
 }

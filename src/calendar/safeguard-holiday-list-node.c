@@ -195,9 +195,8 @@ read_pack (SafeguardHolidayList *self, const SafeguardNode *calendar, SafeguardI
 
   if (one_offs != NULL)
     read_holidays (self, one_offs, log);
-  if (moves != NULL)
-    SAFEGUARD_NODE_FOREACH (move, moves)
-      read_move (self, move, log);
+  SAFEGUARD_NODE_FOREACH (move, moves)
+    read_move (self, move, log);
 
   return one_offs != NULL || moves != NULL;
 }

@@ -397,8 +397,6 @@ index_event (SafeguardOwnerReader *self, SafeguardEvent *event)
     index_person (self, person, agency);
   if (agency != NULL)
     g_hash_table_add (self->agencies, (char *)agency);
-  if (agencies == NULL)
-    return;
   SAFEGUARD_NODE_FOREACH (one, agencies)
     if (one->kind == SAFEGUARD_NODE_SCALAR)
       g_hash_table_add (self->agencies, (char *)one->text);

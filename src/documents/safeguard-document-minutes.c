@@ -139,9 +139,8 @@ fill_agenda (SafeguardComposer *self, SafeguardMeetingRuling *ruling, Agenda *ag
   const SafeguardNode *planned = safeguard_meeting_read_schedule (self->result).items;
 
   append_item (agenda, NULL);
-  if (planned != NULL)
-    SAFEGUARD_NODE_FOREACH (item, planned)
-      ensure_item (agenda, item->text);
+  SAFEGUARD_NODE_FOREACH (item, planned)
+    ensure_item (agenda, item->text);
   for (guint i = 0; ruling != NULL && i < ruling->meeting->items->len; i++)
     {
       Item *item

@@ -57,9 +57,8 @@ safeguard_form_groups_write (const char *kind, GPtrArray *events, SafeguardJson 
 
   g_ptr_array_extend (left, events, NULL, NULL);
   safeguard_json_begin_list (json, "stages");
-  if (own != NULL)
-    SAFEGUARD_NODE_FOREACH (stage, own)
-      write_stage (kind, stage, left, json);
+  SAFEGUARD_NODE_FOREACH (stage, own)
+    write_stage (kind, stage, left, json);
   SAFEGUARD_NODE_FOREACH (stage, shared)
     write_stage (kind, stage, left, json);
   safeguard_json_end_array (json);

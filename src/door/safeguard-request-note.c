@@ -36,10 +36,9 @@ copy_node (SafeguardRequest *request, const SafeguardNode *node, const Safeguard
   *copy = *node;
   SAFEGUARD_NODE_FOREACH (child, node)
     copy[++n] = *child;
-  if (more != NULL)
-    SAFEGUARD_NODE_FOREACH (child, more)
-      if (child->key == NULL || safeguard_node_get (node, child->key) == NULL)
-        copy[++n] = *child;
+  SAFEGUARD_NODE_FOREACH (child, more)
+    if (child->key == NULL || safeguard_node_get (node, child->key) == NULL)
+      copy[++n] = *child;
   copy->n_children = n;
   copy->first = n > 0 ? &copy[1] : NULL;
   /* The path of a list item is found by looking for that very node among its parent's children. */

@@ -293,8 +293,6 @@ take_grades (SafeguardAudit *self,
 {
   const SafeguardNode *fields = safeguard_event_peek_payload (event, NULL);
 
-  if (fields == NULL)
-    return;
   SAFEGUARD_NODE_FOREACH (field, fields)
     {
       const SafeguardAuditStandard *standard
@@ -383,10 +381,9 @@ find_no_effect (const SafeguardAudit *self,
   const SafeguardAuditRequest *request = &agency->request;
   const SafeguardNode *fields = safeguard_event_peek_payload (event, NULL);
 
-  if (fields != NULL)
-    SAFEGUARD_NODE_FOREACH (field, fields)
-      if (safeguard_audit_scheme_find_standard (self->scheme, field->key) != NULL)
-        return NULL;
+  SAFEGUARD_NODE_FOREACH (field, fields)
+    if (safeguard_audit_scheme_find_standard (self->scheme, field->key) != NULL)
+      return NULL;
   switch (safeguard_audit_event_get_type_of (event))
     {
     case SAFEGUARD_AUDIT_RETURN_REQUESTED:

@@ -112,10 +112,9 @@ read_field (SafeguardLink *link, const SafeguardNode *value)
 static gboolean
 read_fields (SafeguardLink *link, const SafeguardNode *fields)
 {
-  if (fields != NULL)
-    SAFEGUARD_NODE_FOREACH (value, fields)
-      if (!read_field (link, value))
-        return FALSE;
+  SAFEGUARD_NODE_FOREACH (value, fields)
+    if (!read_field (link, value))
+      return FALSE;
 
   return TRUE;
 }

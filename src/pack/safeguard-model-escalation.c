@@ -478,7 +478,6 @@ safeguard_model_fit_escalation (SafeguardModelFit *self)
   fit_elsewhere (self);
   fit_split_stage (self);
   /* A dropped node still leads to the next. */
-  if (ladders != NULL)
-    SAFEGUARD_NODE_FOREACH (ladder, ladders)
-      fit_process (self, (SafeguardNode *)ladder);
+  SAFEGUARD_NODE_FOREACH (ladder, ladders)
+    fit_process (self, (SafeguardNode *)ladder);
 }

@@ -28,7 +28,6 @@ safeguard_model_fit_reviews (SafeguardModelFit *self)
   const SafeguardNode *timescales = safeguard_model_find (self, "timescales");
 
   safeguard_model_yield_each (self, "reviews.procedure.acts");
-  if (timescales != NULL)
-    SAFEGUARD_NODE_FOREACH (step, timescales)
-      pass_on_stage (self, step);
+  SAFEGUARD_NODE_FOREACH (step, timescales)
+    pass_on_stage (self, step);
 }

@@ -20,11 +20,10 @@ is_called (const SafeguardNode *name, const char *id)
 static const char *
 find_called (const SafeguardNode *rules, const char *id)
 {
-  if (rules != NULL)
-    SAFEGUARD_NODE_FOREACH (rule, rules)
-      if (is_called (safeguard_node_get (rule, "name"), id)
-          || is_called (safeguard_node_get (rule, "also"), id))
-        return safeguard_rule_get_id (rule);
+  SAFEGUARD_NODE_FOREACH (rule, rules)
+    if (is_called (safeguard_node_get (rule, "name"), id)
+        || is_called (safeguard_node_get (rule, "also"), id))
+      return safeguard_rule_get_id (rule);
 
   return NULL;
 }

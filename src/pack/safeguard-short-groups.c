@@ -225,11 +225,10 @@ check_commas (SafeguardShort *self, SafeguardNode *group)
 static const char *
 find_alike (const SafeguardNode *groups, const char *id)
 {
-  if (groups != NULL)
-    SAFEGUARD_NODE_FOREACH (group, groups)
-      if (safeguard_rule_get_id (group) != NULL
-          && safeguard_nearly_alike (id, safeguard_rule_get_id (group)))
-        return safeguard_rule_get_id (group);
+  SAFEGUARD_NODE_FOREACH (group, groups)
+    if (safeguard_rule_get_id (group) != NULL
+        && safeguard_nearly_alike (id, safeguard_rule_get_id (group)))
+      return safeguard_rule_get_id (group);
 
   return NULL;
 }
@@ -349,14 +348,13 @@ safeguard_short_expand_groups (SafeguardShort *self)
   const SafeguardNode *groups = safeguard_short_find_own (self, BODIES);
   const SafeguardNode *quorums = safeguard_short_find_own (self, "governance/quorum");
 
-  if (groups != NULL)
-    SAFEGUARD_NODE_FOREACH (group, groups)
-      {
-        if (is_off_already (self, group))
-          safeguard_amendment_drop (self->own, (SafeguardNode *)group);
-        else if (is_short (self, group) && safeguard_short_count (self, group))
-          expand_group (self, (SafeguardNode *)group);
-      }
+  SAFEGUARD_NODE_FOREACH (group, groups)
+    {
+      if (is_off_already (self, group))
+        safeguard_amendment_drop (self->own, (SafeguardNode *)group);
+      else if (is_short (self, group) && safeguard_short_count (self, group))
+        expand_group (self, (SafeguardNode *)group);
+    }
   if (quorums != NULL && quorums->kind == SAFEGUARD_NODE_MAP)
     SAFEGUARD_NODE_FOREACH (phrase, quorums)
       if (is_scalar (phrase) && safeguard_short_count (self, phrase))

@@ -202,10 +202,9 @@ list_ids (const SafeguardNode *rule, const char *key)
   guint n = 0;
 
   ids[0] = safeguard_node_say (rule, key);
-  if (value != NULL)
-    SAFEGUARD_NODE_FOREACH (item, value)
-      if (item->text != NULL)
-        ids[n++] = item->text;
+  SAFEGUARD_NODE_FOREACH (item, value)
+    if (item->text != NULL)
+      ids[n++] = item->text;
 
   return ids;
 }
@@ -709,8 +708,6 @@ keep_acts (Process *self,
   const SafeguardNode *acts = safeguard_node_get (old, "acts");
   g_autofree char *path = g_strconcat (LADDERS "/", self->id, "/acts", NULL);
 
-  if (acts == NULL)
-    return;
   SAFEGUARD_NODE_FOREACH (base, acts)
     {
       const char *id = safeguard_rule_get_id (base), *stage = find_act_stage (old, base);

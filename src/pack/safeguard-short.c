@@ -231,10 +231,9 @@ drop_summaries (SafeguardAmendment *pack, const char *id)
 {
   const SafeguardNode *summaries = find_in (pack, "escalation/first-screens");
 
-  if (summaries != NULL)
-    SAFEGUARD_NODE_FOREACH (summary, summaries)
-      if (g_strcmp0 (safeguard_node_say (summary, "clock"), id) == 0)
-        safeguard_amendment_drop (pack, (SafeguardNode *)summary);
+  SAFEGUARD_NODE_FOREACH (summary, summaries)
+    if (g_strcmp0 (safeguard_node_say (summary, "clock"), id) == 0)
+      safeguard_amendment_drop (pack, (SafeguardNode *)summary);
 }
 
 /* Removes the gap @id from the rules in @node that mention it. */
@@ -278,31 +277,29 @@ drop_unit (SafeguardAmendment *pack, const char *path, const GPtrArray *kept)
   if (g_str_has_prefix (path, "escalation/"))
     add_clocks (unit, FALSE, own);
   add_clocks (safeguard_amendment_get_root (pack), FALSE, others);
-  if (timescales != NULL)
-    SAFEGUARD_NODE_FOREACH (timescale, timescales)
-      {
-        const char *id = safeguard_rule_get_id (timescale);
-        g_autofree char *where = g_strconcat ("timescales/", id, NULL);
+  SAFEGUARD_NODE_FOREACH (timescale, timescales)
+    {
+      const char *id = safeguard_rule_get_id (timescale);
+      g_autofree char *where = g_strconcat ("timescales/", id, NULL);
 
-        if (id != NULL && g_hash_table_contains (own, id) && !g_hash_table_contains (others, id)
-            && !is_kept (kept, path, where))
-          {
-            drop_summaries (pack, id);
-            safeguard_amendment_drop (pack, (SafeguardNode *)timescale);
-          }
-      }
-  if (gaps != NULL)
-    SAFEGUARD_NODE_FOREACH (gap, gaps)
-      {
-        const char *where = safeguard_node_say (gap, "where");
+      if (id != NULL && g_hash_table_contains (own, id) && !g_hash_table_contains (others, id)
+          && !is_kept (kept, path, where))
+        {
+          drop_summaries (pack, id);
+          safeguard_amendment_drop (pack, (SafeguardNode *)timescale);
+        }
+    }
+  SAFEGUARD_NODE_FOREACH (gap, gaps)
+    {
+      const char *where = safeguard_node_say (gap, "where");
 
-        if (where != NULL && (g_str_equal (where, path) || g_str_has_prefix (where, inside))
-            && !is_kept (kept, path, where))
-          {
-            drop_mentions (pack, safeguard_amendment_get_root (pack), safeguard_rule_get_id (gap));
-            safeguard_amendment_drop (pack, (SafeguardNode *)gap);
-          }
-      }
+      if (where != NULL && (g_str_equal (where, path) || g_str_has_prefix (where, inside))
+          && !is_kept (kept, path, where))
+        {
+          drop_mentions (pack, safeguard_amendment_get_root (pack), safeguard_rule_get_id (gap));
+          safeguard_amendment_drop (pack, (SafeguardNode *)gap);
+        }
+    }
 }
 
 void

@@ -20,9 +20,8 @@ add_facts (const SafeguardNode *condition, GPtrArray *out)
   if (condition != NULL && condition->kind == SAFEGUARD_NODE_SCALAR && out->len < MAX_FACTS
       && !g_ptr_array_find_with_equal_func (out, condition->text, g_str_equal, NULL))
     g_ptr_array_add (out, (gpointer)condition->text);
-  if (any != NULL)
-    SAFEGUARD_NODE_FOREACH (child, any)
-      add_facts (child, out);
+  SAFEGUARD_NODE_FOREACH (child, any)
+    add_facts (child, out);
 }
 
 static void
@@ -35,10 +34,9 @@ add_names (const SafeguardEditions *editions, const char *fact, GPtrArray *out)
       const SafeguardNode *names
           = safeguard_pack_find (safeguard_editions_get_pack (editions, i), path);
 
-      if (names != NULL)
-        SAFEGUARD_NODE_FOREACH (name, names)
-          if (name->kind == SAFEGUARD_NODE_SCALAR)
-            g_ptr_array_add (out, (gpointer)name->text);
+      SAFEGUARD_NODE_FOREACH (name, names)
+        if (name->kind == SAFEGUARD_NODE_SCALAR)
+          g_ptr_array_add (out, (gpointer)name->text);
     }
   g_ptr_array_add (out, NULL);
 }

@@ -127,9 +127,8 @@ append_added (Lines *self, guint depth, const SafeguardNode *node)
   SAFEGUARD_NODE_FOREACH (child, node)
     if (child != added)
       append_line (self, depth + 1, child);
-  if (added != NULL)
-    SAFEGUARD_NODE_FOREACH (child, added)
-      append_line (self, depth + 1, child);
+  SAFEGUARD_NODE_FOREACH (child, added)
+    append_line (self, depth + 1, child);
 }
 
 static gboolean

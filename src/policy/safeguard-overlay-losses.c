@@ -171,12 +171,11 @@ is_moved_right (const Comparison *self, const SafeguardNode *right)
 {
   const SafeguardNode *rights = find_written (self, "governance/rights");
 
-  if (rights != NULL)
-    SAFEGUARD_NODE_FOREACH (own, rights)
-      if (safeguard_node_equal (safeguard_node_get (own, "act"), safeguard_node_get (right, "act"))
-          && safeguard_node_equal (safeguard_node_get (own, "matter"),
-                                   safeguard_node_get (right, "matter")))
-        return TRUE;
+  SAFEGUARD_NODE_FOREACH (own, rights)
+    if (safeguard_node_equal (safeguard_node_get (own, "act"), safeguard_node_get (right, "act"))
+        && safeguard_node_equal (safeguard_node_get (own, "matter"),
+                                 safeguard_node_get (right, "matter")))
+      return TRUE;
 
   return FALSE;
 }

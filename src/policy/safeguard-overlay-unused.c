@@ -263,11 +263,10 @@ list_reporters (Check *self)
 
   for (guint i = 0; (value = safeguard_reporter_get_nth (i, &title)) != NULL; i++)
     g_ptr_array_add (values, (char *)value);
-  if (own != NULL)
-    SAFEGUARD_NODE_FOREACH (child, own)
-      if (child->text != NULL
-          && !g_ptr_array_find_with_equal_func (values, child->text, g_str_equal, NULL))
-        g_ptr_array_add (values, (char *)child->text);
+  SAFEGUARD_NODE_FOREACH (child, own)
+    if (child->text != NULL
+        && !g_ptr_array_find_with_equal_func (values, child->text, g_str_equal, NULL))
+      g_ptr_array_add (values, (char *)child->text);
   g_ptr_array_add (values, NULL);
 
   return values;
@@ -299,8 +298,6 @@ check_reporters (Check *self, const SafeguardNode *node)
 {
   static const char *const keys[] = {SAFEGUARD_FACT_REPORTER, "record-keeper", NULL};
 
-  if (node == NULL)
-    return;
   SAFEGUARD_NODE_FOREACH (child, node)
     if (child->kind != SAFEGUARD_NODE_SCALAR)
       check_reporters (self, child);
@@ -346,8 +343,6 @@ check_each (Check *self,
             const SafeguardNode *rules,
             void (*check) (Check *, const SafeguardNode *, const char *))
 {
-  if (rules == NULL)
-    return;
   SAFEGUARD_NODE_FOREACH (rule, rules)
     if (rule == safeguard_addition_get (rules, SAFEGUARD_SHAPE_RULES))
       check_each (self, rule, check);

@@ -38,9 +38,8 @@ add_other_names (SafeguardPlaceEntry *entry, const SafeguardNode *place)
 {
   const SafeguardNode *also = safeguard_node_get (place, "also");
 
-  if (also != NULL)
-    SAFEGUARD_NODE_FOREACH (name, also)
-      g_ptr_array_add (entry->ids, (gpointer)name->text);
+  SAFEGUARD_NODE_FOREACH (name, also)
+    g_ptr_array_add (entry->ids, (gpointer)name->text);
 }
 
 static void
@@ -96,11 +95,10 @@ add_district (GPtrArray *index, const SafeguardNode *place)
 static void
 add_shared (GPtrArray *index, const SafeguardNode *place, const SafeguardNode *councils)
 {
-  if (councils != NULL)
-    SAFEGUARD_NODE_FOREACH (council, councils)
-      add_other_names (add_in_council (index, SAFEGUARD_PLACE_KIND_SHARED,
-                                       safeguard_node_say (place, "name"), council->text, NULL),
-                       place);
+  SAFEGUARD_NODE_FOREACH (council, councils)
+    add_other_names (add_in_council (index, SAFEGUARD_PLACE_KIND_SHARED,
+                                     safeguard_node_say (place, "name"), council->text, NULL),
+                     place);
 }
 
 static void
@@ -154,12 +152,10 @@ add_nation (GPtrArray *index, const SafeguardNode *nation)
   /* "Jersey or Guernsey" is not a place that anybody would choose. */
   if (strstr (name, " or ") == NULL)
     add_other_names (add_outside (index, name, NULL), nation);
-  if (councils != NULL)
-    SAFEGUARD_NODE_FOREACH (council, councils)
-      add_other_names (add_outside (index, safeguard_node_say (council, "name"), name), council);
-  if (towns != NULL)
-    SAFEGUARD_NODE_FOREACH (town, towns)
-      add_outside (index, town->text, name);
+  SAFEGUARD_NODE_FOREACH (council, councils)
+    add_other_names (add_outside (index, safeguard_node_say (council, "name"), name), council);
+  SAFEGUARD_NODE_FOREACH (town, towns)
+    add_outside (index, town->text, name);
 }
 
 static int

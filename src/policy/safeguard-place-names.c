@@ -71,12 +71,10 @@ add_entry (Places *self, Place place)
   const SafeguardNode *codes = safeguard_node_get (place.entry, "codes");
 
   add_name (self, safeguard_node_say (place.entry, "name"), place);
-  if (also != NULL)
-    SAFEGUARD_NODE_FOREACH (name, also)
-      add_name (self, name->text, place);
-  if (codes != NULL)
-    SAFEGUARD_NODE_FOREACH (code, codes)
-      add_id (self, code->text, place);
+  SAFEGUARD_NODE_FOREACH (name, also)
+    add_name (self, name->text, place);
+  SAFEGUARD_NODE_FOREACH (code, codes)
+    add_id (self, code->text, place);
 }
 
 static void
@@ -109,9 +107,8 @@ read_places (void)
       add_entry (self, (Place){KIND_NATION, nation, nation});
       if (councils != NULL)
         add_entries (self, KIND_OUTSIDE, councils, nation);
-      if (towns != NULL)
-        SAFEGUARD_NODE_FOREACH (town, towns)
-          add_id (self, town->text, (Place){KIND_OUTSIDE_TOWN, town, nation});
+      SAFEGUARD_NODE_FOREACH (town, towns)
+        add_id (self, town->text, (Place){KIND_OUTSIDE_TOWN, town, nation});
     }
   g_ptr_array_add (self->names, NULL);
 
@@ -196,10 +193,9 @@ find_place (const char *name)
 static gboolean
 ends_with_any (const char *id, const SafeguardNode *endings)
 {
-  if (endings != NULL)
-    SAFEGUARD_NODE_FOREACH (ending, endings)
-      if (g_str_has_suffix (id, ending->text))
-        return TRUE;
+  SAFEGUARD_NODE_FOREACH (ending, endings)
+    if (g_str_has_suffix (id, ending->text))
+      return TRUE;
 
   return FALSE;
 }

@@ -80,9 +80,8 @@ add_text_reading (GTree *values, guint side, const SafeguardPack *pack)
 
   if (enabled != NULL)
     set_value (values, g_strdup ("text-reading.enabled"), side, enabled);
-  if (known != NULL)
-    SAFEGUARD_NODE_FOREACH (field, known)
-      set_value (values, g_strconcat ("text-reading.known-harm.", field->text, NULL), side, field);
+  SAFEGUARD_NODE_FOREACH (field, known)
+    set_value (values, g_strconcat ("text-reading.known-harm.", field->text, NULL), side, field);
 }
 
 static gboolean

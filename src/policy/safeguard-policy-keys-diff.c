@@ -448,9 +448,8 @@ find_step_starts (const SafeguardNode *node, GTree *starts, SafeguardIssueLog *l
         g_ptr_array_add (facts, g_strdup (step->counts_from));
     }
   g_clear_pointer (&step, safeguard_duty_step_unref);
-  if (node != NULL)
-    SAFEGUARD_NODE_FOREACH (child, node)
-      find_step_starts (child, starts, log);
+  SAFEGUARD_NODE_FOREACH (child, node)
+    find_step_starts (child, starts, log);
 }
 
 /* (transfer full) (nullable) */

@@ -74,9 +74,8 @@ check_layout (const SafeguardLayers *layers, const SafeguardNode *layout, Safegu
 
   check_name (layout, "process", "process", processes, log);
   check_name (layout, "needs", "table", tables, log);
-  if (sections != NULL)
-    SAFEGUARD_NODE_FOREACH (section, sections)
-      check_name (section, "table", "table", tables, log);
+  SAFEGUARD_NODE_FOREACH (section, sections)
+    check_name (section, "table", "table", tables, log);
 }
 
 void

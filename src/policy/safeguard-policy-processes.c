@@ -142,17 +142,14 @@ add_act_ids (SafeguardPack *pack, GStrvBuilder *out)
 {
   const SafeguardNode *procedures = safeguard_pack_find (pack, PROCEDURES);
 
-  if (procedures == NULL)
-    return;
   SAFEGUARD_NODE_FOREACH (procedure, procedures)
-    if (safeguard_node_get (procedure, "acts") != NULL)
-      SAFEGUARD_NODE_FOREACH (act, safeguard_node_get (procedure, "acts"))
-        {
-          const char *id = act->key != NULL ? act->key : safeguard_node_say (act, "id");
+    SAFEGUARD_NODE_FOREACH (act, safeguard_node_get (procedure, "acts"))
+      {
+        const char *id = act->key != NULL ? act->key : safeguard_node_say (act, "id");
 
-          if (id != NULL && !has_alias (act, "opened"))
-            g_strv_builder_add (out, id);
-        }
+        if (id != NULL && !has_alias (act, "opened"))
+          g_strv_builder_add (out, id);
+      }
 }
 
 void

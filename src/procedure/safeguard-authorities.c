@@ -25,9 +25,8 @@ read_also (const SafeguardNode *entry)
   const char **names = g_new0 (const char *, also != NULL ? also->n_children + 1 : 1);
   guint n = 0;
 
-  if (also != NULL)
-    SAFEGUARD_NODE_FOREACH (name, also)
-      names[n++] = name->text;
+  SAFEGUARD_NODE_FOREACH (name, also)
+    names[n++] = name->text;
 
   return names;
 }

@@ -118,9 +118,8 @@ add_districts (Index *self, const SafeguardNode *county)
       const SafeguardNode *also = safeguard_node_get (district, "also");
 
       add_place (self, place.council, place);
-      if (also != NULL)
-        SAFEGUARD_NODE_FOREACH (name, also)
-          add_place (self, name->text, place);
+      SAFEGUARD_NODE_FOREACH (name, also)
+        add_place (self, name->text, place);
     }
 }
 

@@ -32,10 +32,9 @@ is_other_word (const SafeguardProcedure *self, const char *section, const char *
       const SafeguardNode *acts
           = safeguard_pack_find (safeguard_layers_get_pack (self->layers, i), path);
 
-      if (acts != NULL)
-        SAFEGUARD_NODE_FOREACH (act, acts)
-          if (lists (safeguard_node_get (act, "also"), event))
-            return TRUE;
+      SAFEGUARD_NODE_FOREACH (act, acts)
+        if (lists (safeguard_node_get (act, "also"), event))
+          return TRUE;
     }
 
   return FALSE;

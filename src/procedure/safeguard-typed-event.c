@@ -82,12 +82,10 @@ read_choices (SafeguardTypedField *self, const SafeguardNode *node, SafeguardIss
     reject (node, log, self->id,
             is_choice ? "needs 'choices', with an id and a name for each"
                       : "has 'choices', so its type must be 'choice' or 'choices'");
-  if (self->completes != NULL)
-    SAFEGUARD_NODE_FOREACH (duty, self->completes)
-      if (self->type != SAFEGUARD_TYPED_CHOICE
-          || safeguard_node_get (self->choices, duty->key) == NULL)
-        reject (duty, log, self->id,
-                "must be a single choice that includes each key of 'completes'");
+  SAFEGUARD_NODE_FOREACH (duty, self->completes)
+    if (self->type != SAFEGUARD_TYPED_CHOICE
+        || safeguard_node_get (self->choices, duty->key) == NULL)
+      reject (duty, log, self->id, "must be a single choice that includes each key of 'completes'");
 }
 
 static void

@@ -239,9 +239,8 @@ safeguard_limit_screen_add_steps (const SafeguardLimitScreen *self,
 
   if (steps == NULL && clock != NULL)
     add_name (self, clock);
-  if (steps != NULL)
-    SAFEGUARD_NODE_FOREACH (step, steps)
-      safeguard_limit_screen_add_timed_step (self, step, clock);
+  SAFEGUARD_NODE_FOREACH (step, steps)
+    safeguard_limit_screen_add_timed_step (self, step, clock);
 }
 
 const SafeguardNode *
@@ -250,10 +249,9 @@ safeguard_limit_find_act (const SafeguardTimescaleRule *rule)
   const SafeguardNode *steps = safeguard_timescale_rule_find_screen (rule, "steps");
   const SafeguardNode *act = steps != NULL ? steps->first : NULL;
 
-  if (steps != NULL)
-    SAFEGUARD_NODE_FOREACH (step, steps)
-      if (safeguard_node_get (step, "by") == NULL && safeguard_node_get (step, "clock") == NULL)
-        act = step;
+  SAFEGUARD_NODE_FOREACH (step, steps)
+    if (safeguard_node_get (step, "by") == NULL && safeguard_node_get (step, "clock") == NULL)
+      act = step;
 
   return act;
 }

@@ -238,13 +238,12 @@ append_stages (GString *out, const SafeguardSearchEntry *entry)
 
   if (!safeguard_search_kind_is (entry->kind, "escalation"))
     return;
-  if (stages != NULL)
-    SAFEGUARD_NODE_FOREACH (stage, stages)
-      if (safeguard_node_say (stage, "name") != NULL)
-        {
-          begin_part (out, "");
-          g_string_append_printf (out, "%u. %s", ++number, safeguard_node_say (stage, "name"));
-        }
+  SAFEGUARD_NODE_FOREACH (stage, stages)
+    if (safeguard_node_say (stage, "name") != NULL)
+      {
+        begin_part (out, "");
+        g_string_append_printf (out, "%u. %s", ++number, safeguard_node_say (stage, "name"));
+      }
   append_values (out, entry->scope, "see ", safeguard_node_get (document, "name"));
 }
 

@@ -86,18 +86,17 @@ make_choices (SafeguardThresholds *thresholds, gboolean with_model)
   /* A level that lists no duty asks for no less than the one below it. */
   SafeguardGrade least = SAFEGUARD_GRADE_UNIVERSAL;
 
-  if (unnumbered != NULL)
-    SAFEGUARD_NODE_FOREACH (level, unnumbered)
-      {
-        const char *name
-            = safeguard_node_say (safeguard_node_find_rule (definitions, level->key), "name");
+  SAFEGUARD_NODE_FOREACH (level, unnumbered)
+    {
+      const char *name
+          = safeguard_node_say (safeguard_node_find_rule (definitions, level->key), "name");
 
-        SAFEGUARD_NODE_FOREACH (duty, level)
-          if (duty == level->first || find_grade (duties, duty->text) < least)
-            least = MAX (find_grade (duties, duty->text), SAFEGUARD_GRADE_UNIVERSAL);
-        g_ptr_array_add (choices, make_choice (0, level->key, name, duties[least - 1]));
-        least = MAX (least, SAFEGUARD_GRADE_EARLY_HELP);
-      }
+      SAFEGUARD_NODE_FOREACH (duty, level)
+        if (duty == level->first || find_grade (duties, duty->text) < least)
+          least = MAX (find_grade (duties, duty->text), SAFEGUARD_GRADE_UNIVERSAL);
+      g_ptr_array_add (choices, make_choice (0, level->key, name, duties[least - 1]));
+      least = MAX (least, SAFEGUARD_GRADE_EARLY_HELP);
+    }
   if (with_model)
     add_responses (thresholds, choices);
 

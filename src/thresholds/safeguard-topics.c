@@ -201,9 +201,8 @@ check_fact (SafeguardThresholds *thresholds,
 static void
 check_topic (SafeguardThresholds *thresholds, const SafeguardNode *node, SafeguardIssueLog *log)
 {
-  if (safeguard_node_get (node, "asks") != NULL)
-    SAFEGUARD_NODE_FOREACH (fact, safeguard_node_get (node, "asks"))
-      check_fact (thresholds, fact, FALSE, log);
+  SAFEGUARD_NODE_FOREACH (fact, safeguard_node_get (node, "asks"))
+    check_fact (thresholds, fact, FALSE, log);
   SAFEGUARD_NODE_FOREACH (row, safeguard_node_get (node, "indicators"))
     {
       const SafeguardNode *other = safeguard_node_get (row, "if-younger");

@@ -308,14 +308,13 @@ is_skipped (const SafeguardActsFile *file, const SafeguardNode *event)
 const SafeguardNode *
 safeguard_acts_find_first (const SafeguardActsFile *file, const char *type)
 {
-  if (file->events != NULL)
-    SAFEGUARD_NODE_FOREACH (event, file->events)
-      {
-        g_autofree char *id = safeguard_record_hyphenate (safeguard_node_say (event, "type"));
+  SAFEGUARD_NODE_FOREACH (event, file->events)
+    {
+      g_autofree char *id = safeguard_record_hyphenate (safeguard_node_say (event, "type"));
 
-        if (!is_skipped (file, event) && (type == NULL || g_strcmp0 (id, type) == 0))
-          return event;
-      }
+      if (!is_skipped (file, event) && (type == NULL || g_strcmp0 (id, type) == 0))
+        return event;
+    }
 
   return NULL;
 }

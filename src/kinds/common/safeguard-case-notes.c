@@ -119,12 +119,11 @@ suggests_any (const SafeguardNode *fields, const char *const *facts)
 {
   const SafeguardNode *suggested = safeguard_node_get (fields, SAFEGUARD_FIELD_SUGGESTED);
 
-  if (suggested != NULL)
-    SAFEGUARD_NODE_FOREACH (one, suggested)
-      if (g_strcmp0 (safeguard_node_say (one, "said"), "stated") == 0
-          && safeguard_node_say (one, "fact") != NULL
-          && g_strv_contains (facts, safeguard_node_say (one, "fact")))
-        return TRUE;
+  SAFEGUARD_NODE_FOREACH (one, suggested)
+    if (g_strcmp0 (safeguard_node_say (one, "said"), "stated") == 0
+        && safeguard_node_say (one, "fact") != NULL
+        && g_strv_contains (facts, safeguard_node_say (one, "fact")))
+      return TRUE;
 
   return FALSE;
 }

@@ -551,9 +551,8 @@ safeguard_stored_note_load_under (SafeguardPolicy *policy,
              (SafeguardMeaning){.name = safeguard_phrase ("note-possible-harm"),
                                 .leads_to = SAFEGUARD_LEADS_TO_SIGN},
              SAFEGUARD_MENTION_STATED, NULL);
-  if (suggested != NULL)
-    SAFEGUARD_NODE_FOREACH (stored, suggested)
-      load_suggestion (note, vocabulary, stored);
+  SAFEGUARD_NODE_FOREACH (stored, suggested)
+    load_suggestion (note, vocabulary, stored);
 
   return note;
 }

@@ -73,14 +73,12 @@ safeguard_concern_convert (SafeguardAreaRecord *record, const char *text, GError
 
   if (!safeguard_case_events_convert (record, file, date, error))
     return FALSE;
-  if (events != NULL)
-    SAFEGUARD_NODE_FOREACH (event, events)
-      if (!safeguard_file_import_date (record, event->key, event, error))
-        return FALSE;
-  if (judgements != NULL)
-    SAFEGUARD_NODE_FOREACH (judgement, judgements)
-      if (!safeguard_file_import_judgement (record, judgement, NULL, error))
-        return FALSE;
+  SAFEGUARD_NODE_FOREACH (event, events)
+    if (!safeguard_file_import_date (record, event->key, event, error))
+      return FALSE;
+  SAFEGUARD_NODE_FOREACH (judgement, judgements)
+    if (!safeguard_file_import_judgement (record, judgement, NULL, error))
+      return FALSE;
 
   return TRUE;
 }

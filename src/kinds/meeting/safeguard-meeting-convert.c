@@ -63,12 +63,11 @@ import_list (SafeguardAreaRecord *record,
              const OldEntry *head,
              GError **error)
 {
-  if (list != NULL)
-    SAFEGUARD_NODE_FOREACH (entry, list)
-      if (is_kept (head, entry)
-          && !safeguard_area_record_import_written (
-              record, write_entry, &(OldEntry){type, head->at, entry, head->skipped}, error))
-        return FALSE;
+  SAFEGUARD_NODE_FOREACH (entry, list)
+    if (is_kept (head, entry)
+        && !safeguard_area_record_import_written (
+            record, write_entry, &(OldEntry){type, head->at, entry, head->skipped}, error))
+      return FALSE;
 
   return TRUE;
 }
@@ -198,10 +197,9 @@ safeguard_meeting_convert (SafeguardAreaRecord *record, const char *text, GError
   if (!safeguard_issue_log_check (log, error)
       || !import_vote_or_meeting (record, &reader, root, error))
     return FALSE;
-  if (events != NULL)
-    SAFEGUARD_NODE_FOREACH (event, events)
-      if (!safeguard_area_record_import (record, event, error))
-        return FALSE;
+  SAFEGUARD_NODE_FOREACH (event, events)
+    if (!safeguard_area_record_import (record, event, error))
+      return FALSE;
 
   return TRUE;
 }

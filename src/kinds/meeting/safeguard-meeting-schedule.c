@@ -82,9 +82,8 @@ safeguard_meeting_list_business (SafeguardResult *result)
   g_autoptr (GHashTable) seen = safeguard_name_table_new (SAFEGUARD_NAME_OF_PERSON, NULL, NULL);
   GPtrArray *names = g_ptr_array_new ();
 
-  if (planned != NULL)
-    SAFEGUARD_NODE_FOREACH (item, planned)
-      add_once (names, seen, item->text);
+  SAFEGUARD_NODE_FOREACH (item, planned)
+    add_once (names, seen, item->text);
   for (guint i = 0; i < events->len; i++)
     if (safeguard_meeting_event_get_type_of (events->pdata[i]) == SAFEGUARD_MEETING_ITEM)
       add_once (names, seen, safeguard_event_peek_particular (events->pdata[i], "item"));

@@ -203,16 +203,15 @@ read_heading (Reader *self, const char *cell)
   column.is_ignored = g_strv_contains (ignored, KEEP (tidy (column.heading, TRUE)));
   if (column.grades == 0)
     match_own_level (self, &column);
-  if (self->answers != NULL)
-    SAFEGUARD_NODE_FOREACH (answer, self->answers)
-      if (is_same (answer->key, column.heading)
-          || (*column.name != '\0' && is_same (answer->key, column.name)))
-        {
-          column.grades = find_grades (answer->text);
-          column.is_ignored = column.grades == 0;
-          column.reason = "your answer";
-          g_hash_table_add (self->used_answers, (gpointer)answer);
-        }
+  SAFEGUARD_NODE_FOREACH (answer, self->answers)
+    if (is_same (answer->key, column.heading)
+        || (*column.name != '\0' && is_same (answer->key, column.name)))
+      {
+        column.grades = find_grades (answer->text);
+        column.is_ignored = column.grades == 0;
+        column.reason = "your answer";
+        g_hash_table_add (self->used_answers, (gpointer)answer);
+      }
   column.grade = (SafeguardGrade)MAX (g_bit_nth_msf (column.grades, -1), 0);
 
   return column;

@@ -35,14 +35,13 @@ find_by_other_words (const SafeguardReply *reply, const char *text)
     {
       const SafeguardNode *others = safeguard_node_get (also, g_ptr_array_index (reply->values, i));
 
-      if (others != NULL)
-        SAFEGUARD_NODE_FOREACH (other, others)
-          {
-            g_autofree char *words = squeeze (other->text);
+      SAFEGUARD_NODE_FOREACH (other, others)
+        {
+          g_autofree char *words = squeeze (other->text);
 
-            if (strcmp (typed, words) == 0)
-              chosen |= G_GUINT64_CONSTANT (1) << i;
-          }
+          if (strcmp (typed, words) == 0)
+            chosen |= G_GUINT64_CONSTANT (1) << i;
+        }
     }
 
   return chosen;

@@ -241,22 +241,20 @@ list_choices (const SafeguardInterview *self, SafeguardReply *reply)
   const SafeguardNode *national = safeguard_node_get (reply->question, "national");
   const SafeguardNode *facts = safeguard_node_get (self->national, "facts");
 
-  if (choices != NULL)
-    SAFEGUARD_NODE_FOREACH (choice, choices)
-      {
-        g_ptr_array_add (reply->values, (gpointer)choice->key);
-        g_ptr_array_add (reply->labels, (gpointer)choice->text);
-      }
-  if (national != NULL)
-    SAFEGUARD_NODE_FOREACH (fact, national)
-      {
-        const char *ask = safeguard_node_say (safeguard_node_get (facts, fact->text), "ask");
+  SAFEGUARD_NODE_FOREACH (choice, choices)
+    {
+      g_ptr_array_add (reply->values, (gpointer)choice->key);
+      g_ptr_array_add (reply->labels, (gpointer)choice->text);
+    }
+  SAFEGUARD_NODE_FOREACH (fact, national)
+    {
+      const char *ask = safeguard_node_say (safeguard_node_get (facts, fact->text), "ask");
 
-        if (ask == NULL)
-          continue;
-        g_ptr_array_add (reply->values, (gpointer)fact->text);
-        g_ptr_array_add (reply->labels, (gpointer)ask);
-      }
+      if (ask == NULL)
+        continue;
+      g_ptr_array_add (reply->values, (gpointer)fact->text);
+      g_ptr_array_add (reply->labels, (gpointer)ask);
+    }
 }
 
 static gboolean
@@ -271,17 +269,16 @@ applies (const SafeguardInterview *self, const SafeguardNode *question, guint nt
            : strcmp (only, "expired") == 0 ? safeguard_interview_find_expired (self) != NULL
                                            : nth == n))
     return FALSE;
-  if (when != NULL)
-    SAFEGUARD_NODE_FOREACH (wanted, when)
-      {
-        const SafeguardReply *reply = safeguard_interview_get (self, wanted->key, nth);
-        gboolean is_given
-            = reply->state == SAFEGUARD_REPLY_GIVEN
-              && (strcmp (wanted->text, "given") == 0 || strcmp (wanted->text, reply->value) == 0);
+  SAFEGUARD_NODE_FOREACH (wanted, when)
+    {
+      const SafeguardReply *reply = safeguard_interview_get (self, wanted->key, nth);
+      gboolean is_given
+          = reply->state == SAFEGUARD_REPLY_GIVEN
+            && (strcmp (wanted->text, "given") == 0 || strcmp (wanted->text, reply->value) == 0);
 
-        if (!is_given && g_strcmp0 (wanted->text, reply->sort) != 0)
-          return FALSE;
-      }
+      if (!is_given && g_strcmp0 (wanted->text, reply->sort) != 0)
+        return FALSE;
+    }
 
   return TRUE;
 }
@@ -386,9 +383,8 @@ safeguard_interview_write (SafeguardCatalogue *catalogue,
       = {catalogue, today, national != NULL ? safeguard_pack_get_root (national) : NULL, replies};
   Walk walk = {&self, typed, builder, NULL};
 
-  if (answers != NULL)
-    SAFEGUARD_NODE_FOREACH (answer, answers)
-      g_hash_table_insert (typed, (gpointer)answer->key, (gpointer)answer->text);
+  SAFEGUARD_NODE_FOREACH (answer, answers)
+    g_hash_table_insert (typed, (gpointer)answer->key, (gpointer)answer->text);
   self.from_model = g_strcmp0 (g_hash_table_lookup (typed, "start"), "model") == 0;
 
   safeguard_json_begin_list (builder, "screens");

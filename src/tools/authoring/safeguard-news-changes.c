@@ -161,10 +161,9 @@ find_level (SafeguardLayers *layers, const char *number)
   SafeguardPack *pack = NULL;
   const SafeguardNode *levels = safeguard_layers_get (layers, "thresholds.levels", &pack);
 
-  if (levels != NULL)
-    SAFEGUARD_NODE_FOREACH (level, levels)
-      if (g_strcmp0 (safeguard_node_say (level, "number"), number) == 0)
-        return (Said){level, pack};
+  SAFEGUARD_NODE_FOREACH (level, levels)
+    if (g_strcmp0 (safeguard_node_say (level, "number"), number) == 0)
+      return (Said){level, pack};
 
   return (Said){NULL, NULL};
 }

@@ -33,10 +33,9 @@ safeguard_own_form_init (SafeguardOwnForm *self,
   };
   for (guint i = 0; i < SAFEGUARD_OWN_N_PARTS; i++)
     self->parts[i] = g_string_new (NULL);
-  if (answers != NULL)
-    SAFEGUARD_NODE_FOREACH (answer, answers)
-      if (answer->key != NULL && answer->text != NULL)
-        g_hash_table_insert (self->typed, (char *)answer->key, (char *)answer->text);
+  SAFEGUARD_NODE_FOREACH (answer, answers)
+    if (answer->key != NULL && answer->text != NULL)
+      g_hash_table_insert (self->typed, (char *)answer->key, (char *)answer->text);
 }
 
 void

@@ -153,9 +153,8 @@ add_vote (SafeguardOwnForm *self, const SafeguardRule *vote)
   const SafeguardNode *voters = safeguard_node_get (vote->node, "voters");
   guint n = 0;
 
-  if (voters != NULL)
-    SAFEGUARD_NODE_FOREACH (voter, voters)
-      n++;
+  SAFEGUARD_NODE_FOREACH (voter, voters)
+    n++;
 
   const char *majority
       = n == 3 ? "count: 2, of: " PARTNERS : PRINT ("count: %u, of: partners", n / 2 + 1);

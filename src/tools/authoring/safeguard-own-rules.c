@@ -209,10 +209,9 @@ read_editions (OwnRules *self, const char *text, gboolean is_latest)
   /* The key is written last. */
   const char *end = earlier != NULL ? strstr (text, "\n" EARLIER ":") : NULL;
 
-  if (earlier != NULL)
-    SAFEGUARD_NODE_FOREACH (edition, earlier)
-      if (!is_latest || end == NULL || !read_editions (self, edition->text, FALSE))
-        return FALSE;
+  SAFEGUARD_NODE_FOREACH (edition, earlier)
+    if (!is_latest || end == NULL || !read_editions (self, edition->text, FALSE))
+      return FALSE;
   g_ptr_array_add (self->editions, g_steal_pointer (&pack));
   g_ptr_array_add (
       self->edition_texts,

@@ -23,8 +23,6 @@ to_name_key (const char *text)
 static void
 learn_entries (SafeguardYearlyReport *self, const SafeguardNode *entries)
 {
-  if (entries == NULL)
-    return;
   SAFEGUARD_NODE_FOREACH (entry, entries)
     {
       const SafeguardNode *name

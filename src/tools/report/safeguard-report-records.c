@@ -147,8 +147,6 @@ find_present (Reader *self,
 {
   const SafeguardNode *present = safeguard_report_get_node (meeting, "present");
 
-  if (present == NULL)
-    return TRUE;
   SAFEGUARD_NODE_FOREACH (one, present)
     {
       const char *id = safeguard_attendance_find_present (
