@@ -626,9 +626,8 @@ safeguard_draft_write (const SafeguardDraft *self, SafeguardJson *builder)
   if (self->reported != NULL)
     safeguard_json_add_integer (builder, "compared", self->n_compared);
   safeguard_json_begin_list (builder, "faults");
-  for (guint i = 0; i < self->faults->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearRemark, fault, self->faults)
     {
-      const SafeguardYearRemark *fault = &g_array_index (self->faults, SafeguardYearRemark, i);
       g_autofree char *place = safeguard_cell_place_to_text (&fault->at);
 
       safeguard_json_begin_object (builder);

@@ -138,10 +138,8 @@ safeguard_report_add_ended_disputes (const SafeguardReportMaking *self)
   g_autoptr (GPtrArray) decisions = g_ptr_array_new ();
   Counts counts = {.subjects = subjects, .decisions = decisions};
 
-  for (guint i = 0; i < self->records->disputes->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearDispute, one, self->records->disputes)
     {
-      const SafeguardYearDispute *one
-          = &g_array_index (self->records->disputes, SafeguardYearDispute, i);
       SafeguardYearDisputeJudged judged;
 
       if (!safeguard_report_is_in_year (self, one->raised)

@@ -35,19 +35,15 @@ add_nested_files (GHashTable *files, const SafeguardYearRecords *records)
   for (guint i = 0; i < records->meetings->len; i++)
     ADD_FILES (files, SafeguardYearSeat,
                g_array_index (records->meetings, SafeguardYearMeeting, i).seats, agency);
-  for (guint i = 0; i < records->courses->len; i++)
-    {
-      const SafeguardYearCourse *course = &g_array_index (records->courses, SafeguardYearCourse, i);
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearCourse, course, records->courses)
+    for (guint j = 0; course->learners != NULL && j < course->learners->len; j++)
+      {
+        const SafeguardYearLearners *one
+            = &g_array_index (course->learners, SafeguardYearLearners, j);
 
-      for (guint j = 0; course->learners != NULL && j < course->learners->len; j++)
-        {
-          const SafeguardYearLearners *one
-              = &g_array_index (course->learners, SafeguardYearLearners, j);
-
-          add_file (files, one->heading, course->at.file);
-          add_file (files, one->agency, course->at.file);
-        }
-    }
+        add_file (files, one->heading, course->at.file);
+        add_file (files, one->agency, course->at.file);
+      }
 }
 
 /* The files of the labels in one section. (transfer full) */
@@ -191,10 +187,8 @@ add_section (Reader *self, const SafeguardReportSection *section)
       g_ptr_array_add (self->proof->owned, text);
       g_array_append_val (self->proof->published, entry);
     }
-  for (guint i = 0; i < section->tables->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardReportTable, table, section->tables)
     {
-      const SafeguardReportTable *table = &g_array_index (section->tables, SafeguardReportTable, i);
-
       if (table->is_internal)
         continue;
       add_table (self, section->id, table->listing);
@@ -237,9 +231,8 @@ static void
 write_texts (const GArray *texts, const char *name, SafeguardJson *builder)
 {
   safeguard_json_begin_list (builder, name);
-  for (guint i = 0; i < texts->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardReportText, one, texts)
     {
-      const SafeguardReportText *one = &g_array_index (texts, SafeguardReportText, i);
       g_autofree char *line = one->basis == NULL ? safeguard_label_to_approval (one->text) : NULL;
 
       safeguard_json_begin_object (builder);
@@ -273,10 +266,8 @@ safeguard_report_proof_list_published (const SafeguardReportProof *self)
   SafeguardListing *listing
       = safeguard_listing_new ("published", "Text from your files that will be published", columns);
 
-  for (guint i = 0; i < self->published->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardReportText, one, self->published)
     {
-      const SafeguardReportText *one = &g_array_index (self->published, SafeguardReportText, i);
-
       safeguard_listing_put_text (listing, one->text);
       safeguard_listing_put_text (listing, one->part);
       safeguard_listing_put_text (listing, one->file);
@@ -299,9 +290,8 @@ safeguard_report_proof_list_withheld (const SafeguardReportProof *self)
   SafeguardListing *listing
       = safeguard_listing_new ("withheld", "Labels that need approval", columns);
 
-  for (guint i = 0; i < self->withheld->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardReportText, one, self->withheld)
     {
-      const SafeguardReportText *one = &g_array_index (self->withheld, SafeguardReportText, i);
       g_autofree char *line = safeguard_label_to_approval (one->text);
 
       safeguard_listing_put_text (listing, one->text);

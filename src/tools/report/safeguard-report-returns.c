@@ -40,10 +40,8 @@ list_activity (SafeguardYearlyReport *report,
                   : "Figures from the local authority's returns",
       columns, is_internal ? SAFEGUARD_REPORT_INTERNAL : SAFEGUARD_REPORT_CHILDREN);
 
-  for (guint i = 0; i < rows->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardActivityRow, row, rows)
     {
-      const SafeguardActivityRow *row = &g_array_index (rows, SafeguardActivityRow, i);
-
       if (row->by != NULL && !is_internal)
         continue;
 

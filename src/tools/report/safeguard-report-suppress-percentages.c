@@ -119,19 +119,13 @@ leaves_few (const Shares *self, const Row *row, guint quarter, double whole)
 
   if (isnan (part) || !reveals_exact_part (row, whole))
     return FALSE;
-  for (guint i = 0; i < self->counts->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardReportYearCount, other, self->counts)
+    if (other->is_activity && other->is_last_year == (quarter == 0)
+        && (safeguard_report_is_small (fabs (part - other->value))
+            || safeguard_report_is_small (whole - part - other->value)))
+      return TRUE;
+  SAFEGUARD_OFFICE_FOREACH (const Row, other, self->rows)
     {
-      const SafeguardReportYearCount *other
-          = &g_array_index (self->counts, SafeguardReportYearCount, i);
-
-      if (other->is_activity && other->is_last_year == (quarter == 0)
-          && (safeguard_report_is_small (fabs (part - other->value))
-              || safeguard_report_is_small (whole - part - other->value)))
-        return TRUE;
-    }
-  for (guint i = 0; i < self->rows->len; i++)
-    {
-      const Row *other = &g_array_index (self->rows, Row, i);
       double second = other != row ? find_part (other, quarter, whole) : NAN;
 
       if (safeguard_report_is_small (fabs (part - second))
@@ -223,14 +217,9 @@ reveals_small_number (const Shares *self, const Row *row)
   for (guint i = 0; i < indicators->len; i++)
     if (reveals_with_indicator (self, row, &g_array_index (indicators, SafeguardYearIndicator, i)))
       return TRUE;
-  for (guint i = 0; i < self->counts->len; i++)
-    {
-      const SafeguardReportYearCount *count
-          = &g_array_index (self->counts, SafeguardReportYearCount, i);
-
-      if (!count->is_indicator && reveals_with_year (self, row, count))
-        return TRUE;
-    }
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardReportYearCount, count, self->counts)
+    if (!count->is_indicator && reveals_with_year (self, row, count))
+      return TRUE;
 
   return FALSE;
 }

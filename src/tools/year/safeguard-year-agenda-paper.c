@@ -155,10 +155,8 @@ add_forward_plan (SafeguardPaper *paper, const SafeguardAgenda *agenda)
 {
   const GArray *items = agenda->items[SAFEGUARD_AGENDA_PLAN];
 
-  for (guint i = 0; i < items->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardAgendaItem, item, items)
     {
-      const SafeguardAgendaItem *item = &g_array_index (items, SafeguardAgendaItem, i);
-
       if (is_stored (agenda) && item->title != NULL)
         add_item (paper, item->title, item->who, item->purpose);
       else

@@ -23,10 +23,8 @@ safeguard_year_list_attendance (const SafeguardYearAsked *asked)
   g_autoptr (GArray) all
       = safeguard_year_count_attendance (asked->records, asked->group, start, asked->on);
 
-  for (guint i = 0; i < all->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearTurnout, turnout, all)
     {
-      const SafeguardYearTurnout *turnout = &g_array_index (all, SafeguardYearTurnout, i);
-
       if (!safeguard_year_asks_owner (asked, turnout->agency)
           || !safeguard_year_asks_group (asked, turnout->group))
         continue;
@@ -58,10 +56,8 @@ safeguard_year_write_attendance (const SafeguardYearAsked *asked, SafeguardJson 
 
   safeguard_json_set_name (builder, "attendance");
   safeguard_json_begin_object (builder);
-  for (guint i = 0; i < all->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearTurnout, turnout, all)
     {
-      const SafeguardYearTurnout *turnout = &g_array_index (all, SafeguardYearTurnout, i);
-
       if (!safeguard_year_asks_owner (asked, turnout->agency))
         continue;
       if (begins_agency)

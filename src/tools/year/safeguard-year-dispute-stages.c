@@ -132,10 +132,8 @@ safeguard_year_count_disputes (const SafeguardYearAsked *asked)
   const GArray *disputes = asked->records->disputes;
   guint n_raised = 0, n_open = 0;
 
-  for (guint i = 0; i < disputes->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearDispute, dispute, disputes)
     {
-      const SafeguardYearDispute *dispute = &g_array_index (disputes, SafeguardYearDispute, i);
-
       n_raised += is_of_year (asked, dispute) ? 1 : 0;
       if (safeguard_year_asks_for_dispute (asked, dispute) && dispute->raised <= asked->on
           && !safeguard_year_is_dispute_closed (asked, dispute))

@@ -129,10 +129,8 @@ safeguard_year_write_faults (const SafeguardYearAsked *asked, SafeguardJson *bui
     }
   safeguard_json_end_array (builder);
   safeguard_json_begin_list (builder, "sources");
-  for (guint i = 0; i < records->sources->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearSource, source, records->sources)
     {
-      const SafeguardYearSource *source = &g_array_index (records->sources, SafeguardYearSource, i);
-
       begin_placed (builder, &source->at);
       safeguard_json_add_text (builder, "kind", source->kind);
       safeguard_json_add_integer (builder, "records", source->n_records);
@@ -145,11 +143,8 @@ safeguard_year_write_faults (const SafeguardYearAsked *asked, SafeguardJson *bui
   safeguard_json_add_integer (builder, "other_files", records->n_other_files);
   safeguard_json_add_text (builder, "not_used", records->not_used);
   safeguard_json_begin_list (builder, "not_read");
-  for (guint i = 0; i < records->omissions->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearOmission, omission, records->omissions)
     {
-      const SafeguardYearOmission *omission
-          = &g_array_index (records->omissions, SafeguardYearOmission, i);
-
       begin_placed (builder, &omission->at);
       safeguard_json_add_text (builder, "reason", omission->reason);
       safeguard_json_add_boolean (builder, "may_hide_actions", omission->may_hide);

@@ -15,14 +15,9 @@ select_indicators (const SafeguardYearAsked *asked)
 {
   GPtrArray *indicators = g_ptr_array_new ();
 
-  for (guint i = 0; i < asked->records->indicators->len; i++)
-    {
-      SafeguardYearIndicator *indicator
-          = &g_array_index (asked->records->indicators, SafeguardYearIndicator, i);
-
-      if (safeguard_year_asks_owner (asked, indicator->agency))
-        g_ptr_array_add (indicators, indicator);
-    }
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearIndicator, indicator, asked->records->indicators)
+    if (safeguard_year_asks_owner (asked, indicator->agency))
+      g_ptr_array_add (indicators, indicator);
 
   return indicators;
 }

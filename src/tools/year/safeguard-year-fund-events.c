@@ -38,9 +38,8 @@ name_income (const char *purpose)
 static void
 write_reversed (const Events *self, const GArray *sums, const char *type, const char *suffix)
 {
-  for (guint i = 0; i < sums->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearSum, sum, sums)
     {
-      const SafeguardYearSum *sum = &g_array_index (sums, SafeguardYearSum, i);
       g_autofree char *name = g_strconcat (sum->name, suffix, (char *)NULL);
 
       write_event (self, type, "heading", name, -MIN (sum->pence, 0));
@@ -53,27 +52,20 @@ write_events (const Events *self, const SafeguardYearFund *fund, gint year)
   g_autofree char *previous = safeguard_financial_year_to_text (year - 1);
 
   write_event (self, "carried-forward", "year", previous, fund->brought_forward);
-  for (guint i = 0; i < fund->contributions->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearSum, sum, fund->contributions)
     {
-      const SafeguardYearSum *sum = &g_array_index (fund->contributions, SafeguardYearSum, i);
-
       if (sum->agency != NULL && sum->agency->has_agreed && !fund->hides_payments)
         write_event (self, "pledged", "from", sum->name, sum->agency->agreed);
       write_event (self, "received", "from", sum->name, MAX (sum->pence, 0));
     }
-  for (guint i = 0; i < fund->income->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearSum, sum, fund->income)
     {
-      const SafeguardYearSum *sum = &g_array_index (fund->income, SafeguardYearSum, i);
       g_autofree char *name = name_income (sum->name);
 
       write_event (self, "received", "heading", name, MAX (sum->pence, 0));
     }
-  for (guint i = 0; i < fund->spending->len; i++)
-    {
-      const SafeguardYearSum *sum = &g_array_index (fund->spending, SafeguardYearSum, i);
-
-      write_event (self, "spent", "heading", sum->name, MAX (sum->pence, 0));
-    }
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearSum, sum, fund->spending)
+    write_event (self, "spent", "heading", sum->name, MAX (sum->pence, 0));
   write_reversed (self, fund->contributions, "spent", " (repaid)");
   write_reversed (self, fund->income, "spent", " (repaid)");
   write_reversed (self, fund->spending, "received", " (refund)");
@@ -102,10 +94,8 @@ write_budgets (const Events *self, const SafeguardYearRecords *records, guint ye
 {
   g_autoptr (GTree) totals = g_tree_new_full (compare_purposes, NULL, NULL, NULL);
 
-  for (guint i = 0; i < records->budgets->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearBudget, one, records->budgets)
     {
-      const SafeguardYearBudget *one = &g_array_index (records->budgets, SafeguardYearBudget, i);
-
       if ((one->year != 0 ? one->year : records->year) != year)
         continue;
       if (one->pence < 0 || g_tree_lookup (totals, one->purpose) != NULL)

@@ -29,9 +29,8 @@ add_duties (const SafeguardYearAsked *asked, GArray *all, GHashTable *seen)
   g_autoptr (GArray) ruled = safeguard_year_find_owed (asked);
   gboolean is_repeat = g_hash_table_size (seen) > 0;
 
-  for (guint i = 0; i < ruled->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearOwed, one, ruled)
     {
-      const SafeguardYearOwed *one = &g_array_index (ruled, SafeguardYearOwed, i);
       Owed owed = {one->kind,          one->ref, one->what,
                    one->owner,         NULL,     NULL,
                    one->due,           one->at,  .is_urgent = one->is_urgent,
@@ -76,9 +75,8 @@ find_owed (const SafeguardYearAsked *asked)
                 (Owed){"action", action->ref, action->title, NULL, action->group, action,
                        action->due, &action->at});
     }
-  for (guint i = 0; i < records->audits->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearAudit, audit, records->audits)
     {
-      const SafeguardYearAudit *audit = &g_array_index (records->audits, SafeguardYearAudit, i);
       gboolean is_done = safeguard_year_has_come (audit->done, asked->on)
                          && !safeguard_year_is_guessed (records, &audit->at, "done");
 
@@ -90,32 +88,22 @@ find_owed (const SafeguardYearAsked *asked)
                          is_done || audit->planned == 0 ? audit->report_due : audit->planned,
                          &audit->at});
     }
-  for (guint i = 0; i < records->policies->len; i++)
-    {
-      const SafeguardYearPolicy *policy
-          = &g_array_index (records->policies, SafeguardYearPolicy, i);
-
-      if (policy->agreed <= asked->on && !safeguard_year_has_come (policy->reviewed, asked->on)
-          && safeguard_year_shares_work (asked, policy->group))
-        add_owed (asked, all,
-                  (Owed){"review of policy", NULL, policy->title, policy->group, policy->group,
-                         NULL, policy->due, &policy->at});
-    }
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearPolicy, policy, records->policies)
+    if (policy->agreed <= asked->on && !safeguard_year_has_come (policy->reviewed, asked->on)
+        && safeguard_year_shares_work (asked, policy->group))
+      add_owed (asked, all,
+                (Owed){"review of policy", NULL, policy->title, policy->group, policy->group, NULL,
+                       policy->due, &policy->at});
   add_duties (asked, all, seen);
   /* A guessed date can start a timescale as well as end one, so both readings count. */
   cautious.records = records;
   if (records->incidents != asked->records->incidents
       || records->disputes != asked->records->disputes)
     add_duties (&cautious, all, seen);
-  for (guint i = 0; i < all->len; i++)
-    {
-      Owed *owed = &g_array_index (all, Owed, i);
-
-      owed->is_uncertain
-          = owed->action != NULL
-                ? safeguard_year_action_is_uncertain (records, owed->action, asked->on)
-                : safeguard_year_find_guess (records, owed->at).decides;
-    }
+  SAFEGUARD_OFFICE_FOREACH (Owed, owed, all)
+    owed->is_uncertain = owed->action != NULL
+                             ? safeguard_year_action_is_uncertain (records, owed->action, asked->on)
+                             : safeguard_year_find_guess (records, owed->at).decides;
   g_array_sort (all, compare_due);
 
   return all;
@@ -139,9 +127,8 @@ safeguard_year_list_late (const SafeguardYearAsked *asked)
       = safeguard_listing_new ("late", "Overdue or due within four weeks", columns);
   g_autoptr (GArray) all = find_owed (asked);
 
-  for (guint i = 0; i < all->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const Owed, owed, all)
     {
-      const Owed *owed = &g_array_index (all, Owed, i);
       gboolean is_action = owed->action != NULL;
       g_autofree char *owners
           = is_action ? safeguard_year_action_say_owners (owed->action) : g_strdup (owed->owner);
@@ -172,9 +159,8 @@ safeguard_year_get_due_statuses (const SafeguardYearAsked *asked)
   g_autoptr (GArray) all = find_owed (asked);
   GArray *statuses = g_array_sized_new (FALSE, FALSE, sizeof (SafeguardYearDueStatus), all->len);
 
-  for (guint i = 0; i < all->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const Owed, owed, all)
     {
-      const Owed *owed = &g_array_index (all, Owed, i);
       SafeguardYearDueStatus status
           = {owed->action != NULL, owed->due < asked->on, owed->is_uncertain};
 
@@ -248,24 +234,15 @@ summarise_incidents (const GArray *all, SafeguardDayNumber on, GPtrArray *lines)
   g_autoptr (GPtrArray) texts = g_ptr_array_new_with_free_func (g_free);
   const Owed *lead = NULL;
 
-  for (guint i = 0; i < all->len; i++)
-    {
-      const Owed *owed = &g_array_index (all, Owed, i);
-
-      if (owed->is_urgent && owed->due < on
-          && (lead == NULL || (lead->is_uncertain && !owed->is_uncertain)))
-        lead = owed;
-    }
+  SAFEGUARD_OFFICE_FOREACH (const Owed, owed, all)
+    if (owed->is_urgent && owed->due < on
+        && (lead == NULL || (lead->is_uncertain && !owed->is_uncertain)))
+      lead = owed;
   /* Overdue steps come first, and then those that are urgent. */
   for (int rank = 3; rank >= 0; rank--)
-    for (guint i = 0; i < all->len; i++)
-      {
-        const Owed *owed = &g_array_index (all, Owed, i);
-
-        if (owed != lead && is_incident (owed)
-            && rank == (owed->due < on ? 2 : 0) + owed->is_urgent)
-          g_ptr_array_add (texts, describe_incident (owed, on));
-      }
+    SAFEGUARD_OFFICE_FOREACH (const Owed, owed, all)
+      if (owed != lead && is_incident (owed) && rank == (owed->due < on ? 2 : 0) + owed->is_urgent)
+        g_ptr_array_add (texts, describe_incident (owed, on));
   safeguard_year_report_some (
       lines, lead != NULL ? "Also for serious incidents" : "Serious incidents", texts);
   if (lead == NULL)
@@ -294,17 +271,13 @@ safeguard_year_report_late (const SafeguardYearAsked *asked, GPtrArray *urgent, 
       g_autoptr (GHashTable) named
           = g_hash_table_new (NULL, NULL); /* a record can have many steps */
 
-      for (guint i = 0; i < all->len; i++)
-        {
-          const Owed *owed = &g_array_index (all, Owed, i);
-
-          if (owed->action == NULL && !is_incident (owed)
-              && list == (owed->due < asked->on ? 0u : 2u) + (owed->is_uncertain ? 1u : 0u)
-              && (owed->ref == NULL || g_hash_table_add (named, (gpointer)owed->at)))
-            g_ptr_array_add (names, g_strconcat (owed->kind, " ",
-                                                 safeguard_year_name (owed->ref, owed->title),
-                                                 (char *)NULL));
-        }
+      SAFEGUARD_OFFICE_FOREACH (const Owed, owed, all)
+        if (owed->action == NULL && !is_incident (owed)
+            && list == (owed->due < asked->on ? 0u : 2u) + (owed->is_uncertain ? 1u : 0u)
+            && (owed->ref == NULL || g_hash_table_add (named, (gpointer)owed->at)))
+          g_ptr_array_add (names, g_strconcat (owed->kind, " ",
+                                               safeguard_year_name (owed->ref, owed->title),
+                                               (char *)NULL));
       safeguard_year_report_some (lines, headings[list], names);
     }
 

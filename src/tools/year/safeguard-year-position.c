@@ -136,15 +136,10 @@ safeguard_year_count_attendance (const SafeguardYearRecords *records,
     find_rank (agencies, g_array_index (records->agencies, SafeguardYearAgency, i).name);
   for (guint i = 0; i < records->groups->len; i++)
     find_rank (groups, g_array_index (records->groups, SafeguardYearGroup, i).name);
-  for (guint i = 0; i < records->meetings->len; i++)
-    {
-      const SafeguardYearMeeting *meeting
-          = &g_array_index (records->meetings, SafeguardYearMeeting, i);
-
-      if (!meeting->is_cancelled && meeting->day >= from && meeting->day <= to
-          && (group == NULL || g_strcmp0 (group, meeting->group) == 0))
-        count_meeting (&count, meeting);
-    }
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearMeeting, meeting, records->meetings)
+    if (!meeting->is_cancelled && meeting->day >= from && meeting->day <= to
+        && (group == NULL || g_strcmp0 (group, meeting->group) == 0))
+      count_meeting (&count, meeting);
 
   g_autoptr (GList) keys = g_list_sort (g_hash_table_get_keys (turnouts), compare_ranks);
 

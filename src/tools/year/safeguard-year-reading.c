@@ -25,10 +25,8 @@ safeguard_year_list_sources (const SafeguardYearRecords *records)
                                                    {NULL}};
   SafeguardListing *listing = safeguard_listing_new ("sources", "Tables read", columns);
 
-  for (guint i = 0; i < records->sources->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearSource, source, records->sources)
     {
-      const SafeguardYearSource *source = &g_array_index (records->sources, SafeguardYearSource, i);
-
       safeguard_listing_put_text (listing, source->kind);
       safeguard_listing_put_count (listing, source->n_records);
       safeguard_year_put_place (listing, &source->at);

@@ -55,9 +55,8 @@ safeguard_year_score_risks (const SafeguardYearAsked *asked)
    * once. */
   g_autoptr (GHashTable) known = g_hash_table_new (g_str_hash, g_str_equal);
 
-  for (guint i = 0; i < asked->records->risks->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearRisk, risk, asked->records->risks)
     {
-      const SafeguardYearRisk *risk = &g_array_index (asked->records->risks, SafeguardYearRisk, i);
       const char *group = risk->group != NULL ? risk->group : "";
       guint before = GPOINTER_TO_UINT (g_hash_table_lookup (known, group));
       SafeguardYearScored scored = {NULL};
@@ -158,9 +157,8 @@ safeguard_year_list_risks (const SafeguardYearAsked *asked)
   SafeguardListing *listing = safeguard_listing_new ("risks", "Open risks", columns);
   g_autoptr (GArray) all = safeguard_year_score_listed_risks (asked);
 
-  for (guint i = 0; i < all->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearScored, scored, all)
     {
-      const SafeguardYearScored *scored = &g_array_index (all, SafeguardYearScored, i);
       const SafeguardYearRisk *risk = scored->risk;
       g_autofree char *state = describe_state (scored);
 
@@ -210,13 +208,9 @@ write_above (const SafeguardYearAsked *asked, const GArray *all, SafeguardJson *
 
   for (guint i = 0; i < groups->len; i++)
     g_hash_table_insert (above, groups->pdata[i], g_ptr_array_new ());
-  for (guint i = 0; i < all->len; i++)
-    {
-      SafeguardYearScored *scored = &g_array_index (all, SafeguardYearScored, i);
-
-      if (scored->is_above && scored->risk->group != NULL)
-        g_ptr_array_add (g_hash_table_lookup (above, scored->risk->group), scored);
-    }
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearScored, scored, all)
+    if (scored->is_above && scored->risk->group != NULL)
+      g_ptr_array_add (g_hash_table_lookup (above, scored->risk->group), scored);
   safeguard_json_set_name (builder, "above_the_limit");
   safeguard_json_begin_object (builder);
   for (guint i = 0; i < groups->len; i++)
@@ -258,10 +252,8 @@ safeguard_year_write_risks (const SafeguardYearAsked *asked, SafeguardJson *buil
   write_above (asked, all, builder);
   g_array_sort (all, compare_places);
   safeguard_json_begin_list (builder, "typed_score_differs");
-  for (guint i = 0; i < all->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearScored, scored, all)
     {
-      const SafeguardYearScored *scored = &g_array_index (all, SafeguardYearScored, i);
-
       if (is_mistyped (scored))
         write_numbers (builder, scored, "typed", scored->risk->typed_score, "worked_out",
                        scored->score);
@@ -284,10 +276,8 @@ safeguard_year_report_risks (const SafeguardYearAsked *asked, GPtrArray *lines)
   g_autoptr (GPtrArray) unjudged = g_ptr_array_new ();
   g_autoptr (GPtrArray) unlimited = g_ptr_array_new_with_free_func (g_free);
 
-  for (guint i = 0; i < all->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearScored, scored, all)
     {
-      const SafeguardYearScored *scored = &g_array_index (all, SafeguardYearScored, i);
-
       if (scored->is_above)
         g_ptr_array_add (above,
                          g_strdup_printf ("%s (%d, %slimit %d)", get_name (scored), scored->score,

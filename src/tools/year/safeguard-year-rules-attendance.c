@@ -68,15 +68,11 @@ add_meeting (const Group *group,
 
   if (meeting->day > group->asked->on)
     return safeguard_year_append_event (record, "planned", meeting->day, NULL, NULL, error);
-  for (guint i = 0; i < meeting->seats->len; i++)
-    {
-      const SafeguardYearSeat *seat = &g_array_index (meeting->seats, SafeguardYearSeat, i);
-
-      if (g_strcmp0 (seat->agency, agency) == 0)
-        return safeguard_year_append_event (
-            record, "held", meeting->day, write_present,
-            (gpointer)(seat->presence >= SAFEGUARD_YEAR_PRESENCE_DEPUTY ? seats : nobody), error);
-    }
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearSeat, seat, meeting->seats)
+    if (g_strcmp0 (seat->agency, agency) == 0)
+      return safeguard_year_append_event (
+          record, "held", meeting->day, write_present,
+          (gpointer)(seat->presence >= SAFEGUARD_YEAR_PRESENCE_DEPUTY ? seats : nobody), error);
 
   return TRUE;
 }
@@ -180,14 +176,10 @@ put_group (SafeguardListing *listing, Group *group)
   g_autoptr (GPtrArray) meetings = g_ptr_array_new ();
   g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
 
-  for (guint i = 0; i < all->len; i++)
-    {
-      SafeguardYearMeeting *meeting = &g_array_index (all, SafeguardYearMeeting, i);
-
-      if (!meeting->is_cancelled && meeting->day >= group->from && meeting->day <= group->to
-          && g_strcmp0 (meeting->group, group->group) == 0)
-        g_ptr_array_add (meetings, meeting);
-    }
+  SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, all)
+    if (!meeting->is_cancelled && meeting->day >= group->from && meeting->day <= group->to
+        && g_strcmp0 (meeting->group, group->group) == 0)
+      g_ptr_array_add (meetings, meeting);
   group->meetings = meetings;
   group->is_stored = FALSE;
   for (guint i = 0; i < meetings->len; i++)

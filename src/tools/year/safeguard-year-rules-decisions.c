@@ -209,10 +209,8 @@ safeguard_year_list_decisions (const SafeguardYearAsked *asked)
   SafeguardListing *listing = safeguard_listing_new ("decisions", "Decisions and votes", columns);
   const GArray *decisions = asked->records->decisions;
 
-  for (guint i = 0; i < decisions->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearDecision, decision, decisions)
     {
-      const SafeguardYearDecision *decision = &g_array_index (decisions, SafeguardYearDecision, i);
-
       if (decision->day > asked->on
           || (asked->group != NULL && g_strcmp0 (asked->group, decision->group) != 0))
         continue;

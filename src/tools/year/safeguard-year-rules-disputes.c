@@ -161,9 +161,8 @@ safeguard_year_list_disputes (const SafeguardYearAsked *asked)
   SafeguardListing *listing = safeguard_listing_new ("disputes", "Disputes", columns);
   const GArray *disputes = asked->records->disputes;
 
-  for (guint i = 0; i < disputes->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearDispute, dispute, disputes)
     {
-      const SafeguardYearDispute *dispute = &g_array_index (disputes, SafeguardYearDispute, i);
       gboolean is_open = dispute->settled == 0 || dispute->settled > asked->on;
       SafeguardYearDisputeJudged judged;
 
@@ -210,9 +209,8 @@ safeguard_year_add_due_disputes (const SafeguardYearAsked *asked, GArray *owed)
 {
   const GArray *disputes = asked->records->disputes;
 
-  for (guint i = 0; i < disputes->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearDispute, dispute, disputes)
     {
-      const SafeguardYearDispute *dispute = &g_array_index (disputes, SafeguardYearDispute, i);
       SafeguardYearDisputeJudged judged;
 
       if (!safeguard_year_asks_for_dispute (asked, dispute))

@@ -74,9 +74,8 @@ enter (SafeguardListing *listing,
 {
   gboolean is_spent = kind == SAFEGUARD_ENTRY_SPENDING;
 
-  for (guint i = 0; i < sums->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearSum, sum, sums)
     {
-      const SafeguardYearSum *sum = &g_array_index (sums, SafeguardYearSum, i);
       Payment payment = {sum->pence};
       g_autoptr (GError) error = NULL;
 

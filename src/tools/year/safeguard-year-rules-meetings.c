@@ -74,9 +74,8 @@ add_who_may_have_come (Draft *draft,
   gboolean has_stranger = FALSE;
 
   for (guint came = 0; came < 2; came++)
-    for (guint i = 0; i < meeting->seats->len; i++)
+    SAFEGUARD_OFFICE_FOREACH (const SafeguardYearSeat, seat, meeting->seats)
       {
-        const SafeguardYearSeat *seat = &g_array_index (meeting->seats, SafeguardYearSeat, i);
         const char *actor = safeguard_year_find_actor (governance, seat->agency);
 
         has_stranger |= actor == NULL && seat->presence >= SAFEGUARD_YEAR_PRESENCE_DEPUTY;
@@ -147,15 +146,11 @@ has_unknown_partner (const SafeguardYearRecords *records,
                      SafeguardGovernance *governance,
                      const SafeguardYearMeeting *meeting)
 {
-  for (guint i = 0; i < meeting->seats->len; i++)
-    {
-      const SafeguardYearSeat *seat = &g_array_index (meeting->seats, SafeguardYearSeat, i);
-
-      if (seat->presence >= SAFEGUARD_YEAR_PRESENCE_DEPUTY
-          && safeguard_year_find_actor (governance, seat->agency) == NULL
-          && safeguard_year_is_statutory (records, seat->agency))
-        return TRUE;
-    }
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearSeat, seat, meeting->seats)
+    if (seat->presence >= SAFEGUARD_YEAR_PRESENCE_DEPUTY
+        && safeguard_year_find_actor (governance, seat->agency) == NULL
+        && safeguard_year_is_statutory (records, seat->agency))
+      return TRUE;
 
   return FALSE;
 }
@@ -241,10 +236,8 @@ put_meeting (SafeguardListing *listing,
   SafeguardQuorate quorate = judge (asked, meeting, &is_suggested, &error);
   gint64 expected = meeting->seats->len, present = 0;
 
-  for (guint i = 0; i < meeting->seats->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearSeat, seat, meeting->seats)
     {
-      const SafeguardYearSeat *seat = &g_array_index (meeting->seats, SafeguardYearSeat, i);
-
       if (seat->presence >= SAFEGUARD_YEAR_PRESENCE_DEPUTY)
         present++;
       else if (safeguard_year_is_statutory (asked->records, seat->agency))
@@ -283,14 +276,10 @@ safeguard_year_list_meetings (const SafeguardYearAsked *asked)
   SafeguardListing *listing = safeguard_listing_new ("meetings", "Meetings held", columns);
   const GArray *meetings = asked->records->meetings;
 
-  for (guint i = 0; i < meetings->len; i++)
-    {
-      const SafeguardYearMeeting *meeting = &g_array_index (meetings, SafeguardYearMeeting, i);
-
-      if (meeting->day > SAFEGUARD_SOME_DAY && safeguard_year_meeting_was_held (meeting, asked->on)
-          && (asked->group == NULL || g_strcmp0 (asked->group, meeting->group) == 0))
-        put_meeting (listing, asked, meeting);
-    }
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearMeeting, meeting, meetings)
+    if (meeting->day > SAFEGUARD_SOME_DAY && safeguard_year_meeting_was_held (meeting, asked->on)
+        && (asked->group == NULL || g_strcmp0 (asked->group, meeting->group) == 0))
+      put_meeting (listing, asked, meeting);
 
   return listing;
 }

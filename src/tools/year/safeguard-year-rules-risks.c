@@ -46,9 +46,8 @@ safeguard_year_list_limits (const SafeguardYearAsked *asked)
   SafeguardListing *listing = safeguard_listing_new ("limits", "Risk limits", columns);
   const GArray *groups = asked->records->groups;
 
-  for (guint i = 0; i < groups->len; i++)
+  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearGroup, group, groups)
     {
-      const SafeguardYearGroup *group = &g_array_index (groups, SafeguardYearGroup, i);
       const char *to;
       int of_area = safeguard_year_find_area_limit (asked, group->name, &to);
       gboolean has_own = group->limit != SAFEGUARD_NOT_COUNTED;
