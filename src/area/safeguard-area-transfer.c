@@ -68,9 +68,8 @@ check_date (const SafeguardContext *context,
 static gboolean
 keeps_field (SafeguardEvent *event, SafeguardEvent *replaced, const char *name)
 {
-  return safeguard_node_equal (
-      safeguard_node_get (safeguard_event_peek_payload (event, NULL), name),
-      safeguard_node_get (safeguard_event_peek_payload (replaced, NULL), name));
+  return safeguard_node_equal (safeguard_event_peek_field (event, name),
+                               safeguard_event_peek_field (replaced, name));
 }
 
 gboolean

@@ -320,10 +320,8 @@ has_field (const Erasing *self, const char *name)
 
   for (guint i = 0; i < stored->len; i++)
     if (get_original (self, stored->pdata[i]) == self->target
-        && (g_str_equal (name, "by")
-                ? safeguard_event_get_by (stored->pdata[i]) != NULL
-                : safeguard_node_get (safeguard_event_peek_payload (stored->pdata[i], NULL), name)
-                      != NULL))
+        && (g_str_equal (name, "by") ? safeguard_event_get_by (stored->pdata[i]) != NULL
+                                     : safeguard_event_peek_field (stored->pdata[i], name) != NULL))
       return TRUE;
 
   return FALSE;
@@ -502,7 +500,7 @@ safeguard_erasure_apply (SafeguardAreaRecord *record,
   if (draft == NULL || !safeguard_erasure_check_room (record, error))
     return NULL;
   self.erasure = draft;
-  self.only = safeguard_node_get (safeguard_event_peek_payload (draft, NULL), ONLY);
+  self.only = safeguard_event_peek_field (draft, ONLY);
   if (asks_for_replaced (&self, fields))
     return erase_replaced (&self, error) ? stored->pdata[stored->len - 1] : NULL;
 
@@ -576,9 +574,8 @@ count_erasures (const GPtrArray *stored, SafeguardEvent *erasure)
         && g_strcmp0 (get_text (stored->pdata[i], ERASES), get_text (erasure, ERASES)) == 0
         && g_strcmp0 (get_text (stored->pdata[i], ONLY_REPLACED), get_text (erasure, ONLY_REPLACED))
                == 0
-        && safeguard_node_equal (
-            safeguard_node_get (safeguard_event_peek_payload (stored->pdata[i], NULL), ONLY),
-            safeguard_node_get (safeguard_event_peek_payload (erasure, NULL), ONLY)))
+        && safeguard_node_equal (safeguard_event_peek_field (stored->pdata[i], ONLY),
+                                 safeguard_event_peek_field (erasure, ONLY)))
       n++;
 
   return n;

@@ -86,8 +86,7 @@ safeguard_replaced_version_write (SafeguardEvent *version,
   SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (version, NULL))
     {
       const SafeguardField *field = safeguard_fields_find (fields, value->key);
-      const SafeguardNode *kept
-          = safeguard_node_get (safeguard_event_peek_payload (current, NULL), value->key);
+      const SafeguardNode *kept = safeguard_event_peek_field (current, value->key);
       gboolean is_derived = field != NULL && field->is_derived;
 
       safeguard_json_set_name (json, value->key);

@@ -18,8 +18,7 @@
 static const char *
 get_unread_text (SafeguardEvent *event)
 {
-  if (!safeguard_event_is_note (event)
-      || safeguard_node_get (safeguard_event_peek_payload (event, NULL), "reading") != NULL
+  if (!safeguard_event_is_note (event) || safeguard_event_peek_field (event, "reading") != NULL
       || safeguard_text_reading_is_stored (event, "text"))
     return NULL;
 

@@ -390,8 +390,7 @@ index_event (SafeguardOwnerReader *self, SafeguardEvent *event)
 {
   const char *person = safeguard_event_peek_particular (event, "person");
   const char *agency = safeguard_event_peek_particular (event, "agency");
-  const SafeguardNode *agencies
-      = safeguard_node_get (safeguard_event_peek_payload (event, NULL), "agencies");
+  const SafeguardNode *agencies = safeguard_event_peek_field (event, "agencies");
 
   if (person != NULL && (agency != NULL || safeguard_event_is_of_type (event, "attended")))
     index_person (self, person, agency);

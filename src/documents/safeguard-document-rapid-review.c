@@ -409,8 +409,7 @@ describe_event (SafeguardComposer *self,
                 GHashTable *actions,
                 SafeguardEvent *event)
 {
-  const SafeguardNode *agencies
-      = safeguard_node_get (safeguard_event_peek_payload (event, NULL), "agencies");
+  const SafeguardNode *agencies = safeguard_event_peek_field (event, "agencies");
   const char *action = safeguard_event_peek_particular (event, "action");
   const SafeguardRecommendation *recommendation = safeguard_event_get_recommendation (event);
   g_autoptr (GError) unread = NULL; /* the result already has a warning for it */

@@ -24,7 +24,7 @@ safeguard_audit_error (
 GPtrArray *
 safeguard_audit_list_texts (SafeguardEvent *event, const char *name)
 {
-  const SafeguardNode *node = safeguard_node_get (safeguard_event_peek_payload (event, NULL), name);
+  const SafeguardNode *node = safeguard_event_peek_field (event, name);
   GPtrArray *texts = g_ptr_array_new ();
 
   if (node != NULL && node->kind == SAFEGUARD_NODE_SCALAR)

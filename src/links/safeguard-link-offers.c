@@ -111,8 +111,7 @@ safeguard_offer_is_in (SafeguardOffer *self, SafeguardEvent *event)
     return FALSE;
   SAFEGUARD_NODE_FOREACH (value, fields)
     if (!g_str_equal (value->key, SAFEGUARD_FIELD_RECORDED_BY)
-        && !safeguard_node_equal (
-            value, safeguard_node_get (safeguard_event_peek_payload (event, NULL), value->key)))
+        && !safeguard_node_equal (value, safeguard_event_peek_field (event, value->key)))
       return FALSE;
 
   return TRUE;

@@ -199,7 +199,7 @@ safeguard_link_offer_endings (SafeguardLink *self,
 
       offer->ending = type;
       /* The text could report new harm or danger. */
-      copy_field (offer, safeguard_node_get (safeguard_event_peek_payload (event, NULL), "reason"));
+      copy_field (offer, safeguard_event_peek_field (event, "reason"));
     }
   if (!has_answers (event))
     return;

@@ -84,8 +84,7 @@ void
 safeguard_outsiders_read_raising (SafeguardOutsiders *self, SafeguardEvent *event)
 {
   const char *by = safeguard_event_get_by (event);
-  const SafeguardNode *names
-      = safeguard_node_get (safeguard_event_peek_payload (event, NULL), "parties");
+  const SafeguardNode *names = safeguard_event_peek_field (event, "parties");
 
   if (by != NULL)
     g_hash_table_add (self->raisers, g_strdup (safeguard_actors_find_among (self->actors, by,

@@ -283,8 +283,7 @@ add_agency (Tally *tally, const SafeguardNode *entry, SafeguardEvent *request)
 static void
 add_first_requests (Tally *tally, SafeguardEvent *event)
 {
-  const SafeguardNode *agencies
-      = safeguard_node_get (safeguard_event_peek_payload (event, NULL), "agencies");
+  const SafeguardNode *agencies = safeguard_event_peek_field (event, "agencies");
 
   for (const SafeguardNode *one = NULL; (one = next_agency (agencies, one)) != NULL;)
     {
@@ -307,8 +306,7 @@ add_request (SafeguardReturns *self, Tally *tally, SafeguardEvent *event, guint 
 {
   const char *date = safeguard_event_peek_particular (event, "due");
   SafeguardMoment due = SAFEGUARD_MOMENT_NONE;
-  const SafeguardNode *agencies
-      = safeguard_node_get (safeguard_event_peek_payload (event, NULL), "agencies");
+  const SafeguardNode *agencies = safeguard_event_peek_field (event, "agencies");
   g_autoptr (GHashTable) listed = g_hash_table_new (NULL, NULL);
 
   if (date != NULL && !safeguard_moment_parse (date, NULL, &due, NULL))
@@ -412,7 +410,7 @@ add_return (SafeguardReturns *self, Tally *tally, SafeguardEvent *event, guint p
 static const SafeguardNode *
 get_agencies (SafeguardEvent *event)
 {
-  return safeguard_node_get (safeguard_event_peek_payload (event, NULL), "agencies");
+  return safeguard_event_peek_field (event, "agencies");
 }
 
 static gboolean

@@ -500,8 +500,7 @@ safeguard_typed_field_find_answer (const SafeguardTypedField *self,
                                    const SafeguardNode *answers,
                                    SafeguardEvent *event)
 {
-  const SafeguardNode *several
-      = safeguard_node_get (safeguard_event_peek_payload (event, NULL), self->id);
+  const SafeguardNode *several = safeguard_event_peek_field (event, self->id);
   const char *given = safeguard_event_peek_particular (event, self->id);
 
   if (given != NULL && self->type == SAFEGUARD_TYPED_YES_OR_NO)

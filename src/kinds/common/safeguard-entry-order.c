@@ -57,11 +57,10 @@ safeguard_entry_order_peek (SafeguardResult *result)
 static gboolean
 has_same_value (SafeguardEvent *one, SafeguardEvent *other, const char *field)
 {
-  const SafeguardNode *value = safeguard_node_get (safeguard_event_peek_payload (one, NULL), field);
+  const SafeguardNode *value = safeguard_event_peek_field (one, field);
 
   if (value != NULL && value->kind == SAFEGUARD_NODE_LIST)
-    return safeguard_node_equal (
-        value, safeguard_node_get (safeguard_event_peek_payload (other, NULL), field));
+    return safeguard_node_equal (value, safeguard_event_peek_field (other, field));
 
   return g_strcmp0 (safeguard_event_peek_particular (one, field),
                     safeguard_event_peek_particular (other, field))

@@ -35,8 +35,7 @@ safeguard_stray_names_check (const SafeguardActors *actors,
   if (g_str_equal (field, "by"))
     return check_name (actors, safeguard_event_get_by (event), field, error);
 
-  const SafeguardNode *value
-      = safeguard_node_get (safeguard_event_peek_payload (event, NULL), field);
+  const SafeguardNode *value = safeguard_event_peek_field (event, field);
 
   if (value == NULL)
     return TRUE;

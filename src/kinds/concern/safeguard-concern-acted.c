@@ -47,8 +47,7 @@ safeguard_concern_find_only_covered (const SafeguardConcernFile *file, Safeguard
 {
   const SafeguardCaseEntry *found = NULL;
 
-  SAFEGUARD_NODE_FOREACH (
-      id, safeguard_node_get (safeguard_event_peek_payload (event, NULL), SAFEGUARD_FIELD_COVERS))
+  SAFEGUARD_NODE_FOREACH (id, safeguard_event_peek_field (event, SAFEGUARD_FIELD_COVERS))
     {
       const SafeguardConcernEntry *listed = safeguard_concern_find_covered (file, id);
       const SafeguardCaseEntry *origin
@@ -68,8 +67,7 @@ names_only_others (const SafeguardConcernFile *file,
                    const SafeguardWorry *worry)
 {
   const SafeguardCaseEntry *origin = safeguard_case_entry_get_origin (&worry->entry->entry);
-  const SafeguardNode *ids = safeguard_node_get (safeguard_event_peek_payload (action->event, NULL),
-                                                 SAFEGUARD_FIELD_COVERS);
+  const SafeguardNode *ids = safeguard_event_peek_field (action->event, SAFEGUARD_FIELD_COVERS);
 
   SAFEGUARD_NODE_FOREACH (id, ids)
     {

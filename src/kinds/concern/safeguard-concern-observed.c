@@ -53,8 +53,7 @@ safeguard_observed_describe (SafeguardThresholds *thresholds)
 static GPtrArray *
 list_ids (SafeguardEvent *event, const char *field)
 {
-  const SafeguardNode *value
-      = safeguard_node_get (safeguard_event_peek_payload (event, NULL), field);
+  const SafeguardNode *value = safeguard_event_peek_field (event, field);
   GPtrArray *ids = g_ptr_array_new ();
 
   if (value == NULL || safeguard_value_is_empty (value))
