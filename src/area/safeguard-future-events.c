@@ -37,9 +37,7 @@ typedef struct
 static gint64
 get_start (SafeguardEvent *event)
 {
-  const SafeguardMoment *at = safeguard_event_peek_moment (event);
-
-  return at->has_time ? at->instant : safeguard_day_number_to_instant (at->day);
+  return safeguard_moment_start (safeguard_event_peek_moment (event));
 }
 
 static gboolean

@@ -273,7 +273,7 @@ safeguard_result_dup_next_change (SafeguardResult *self)
 
       g_ptr_array_add (SAFEGUARD_RECORD (record)->events, g_object_ref (event));
       if (safeguard_moment_compare (at, &self->context.at) > 0)
-        add_time (times, at->has_time ? at->instant : safeguard_day_number_to_instant (at->day));
+        add_time (times, safeguard_moment_start (at));
     }
   safeguard_brief_init (&brief, self);
   ignore_forecasts (&brief, safeguard_result_peek_plan (self)->items);

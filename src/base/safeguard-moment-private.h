@@ -82,6 +82,8 @@ int safeguard_moment_compare (const SafeguardMoment *a, const SafeguardMoment *b
 /* The last instant at which something recorded at @moment is known: itself, or the end of its day.
  */
 gint64 safeguard_moment_end (const SafeguardMoment *moment);
+/* Its first instant: itself, or the start of its day. */
+gint64 safeguard_moment_start (const SafeguardMoment *moment);
 
 /* "January" to "December", and then NULL. */
 extern const char *const safeguard_months[];

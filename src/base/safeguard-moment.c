@@ -596,3 +596,9 @@ safeguard_day_number_get_year (SafeguardDayNumber number)
 
   return year;
 }
+
+gint64
+safeguard_moment_start (const SafeguardMoment *moment)
+{
+  return moment->has_time ? moment->instant : safeguard_day_number_to_instant (moment->day);
+}

@@ -27,7 +27,7 @@ is_started (const SafeguardClock *self, gint64 at)
   if (start->day == 0)
     return TRUE;
 
-  return (start->has_time ? start->instant : safeguard_day_number_to_instant (start->day)) <= at;
+  return safeguard_moment_start (start) <= at;
 }
 
 static gboolean
@@ -36,18 +36,12 @@ is_over (const SafeguardClock *self, gint64 at)
   return at > safeguard_due_get_last_instant (&self->dates.due);
 }
 
-static gint64
-get_first_instant (const SafeguardMoment *moment)
-{
-  return moment->has_time ? moment->instant : safeguard_day_number_to_instant (moment->day);
-}
-
 static Timeliness
 judge_met (const SafeguardClock *self)
 {
   if (self->dates.due.day == 0)
     return IN_TIME;
-  if (is_over (self, get_first_instant (&self->dates.met)))
+  if (is_over (self, safeguard_moment_start (&self->dates.met)))
     return LATE;
 
   return self->dates.due.has_time
@@ -218,7 +212,7 @@ judge_not_before (const SafeguardClock *self, gint64 at)
   if (safeguard_moment_end (&self->dates.met) < due)
     return SAFEGUARD_CLOCK_STATE_MET_EARLY;
 
-  return get_first_instant (&self->dates.met) >= due + self->dates.due.range
+  return safeguard_moment_start (&self->dates.met) >= due + self->dates.due.range
              ? SAFEGUARD_CLOCK_STATE_MET
              : SAFEGUARD_CLOCK_STATE_UNDECIDED;
 }

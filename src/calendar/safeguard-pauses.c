@@ -40,12 +40,6 @@ safeguard_pauses_cover (const GArray *pauses, SafeguardDayNumber day)
 }
 
 static gint64
-get_earliest (const SafeguardMoment *moment)
-{
-  return moment->has_time ? moment->instant : safeguard_day_number_to_instant (moment->day);
-}
-
-static gint64
 get_latest (const SafeguardMoment *moment)
 {
   return moment->has_time ? moment->instant : safeguard_day_number_to_instant (moment->day + 1);
@@ -60,10 +54,10 @@ safeguard_pauses_span (const GArray *pauses, gint64 first, gint64 last)
     {
       const SafeguardPause *pause = nth (pauses, i);
 
-      if (get_earliest (&pause->from) >= last)
+      if (safeguard_moment_start (&pause->from) >= last)
         break;
       gint64 from = MAX (get_latest (&pause->from), first);
-      gint64 until = goes_on (pause) ? last : MIN (get_earliest (&pause->until), last);
+      gint64 until = goes_on (pause) ? last : MIN (safeguard_moment_start (&pause->until), last);
 
       sum += MAX (until - from, 0);
     }
@@ -91,7 +85,7 @@ move_hours (const GArray *pauses, SafeguardCalendar *calendar, SafeguardDue *due
       gint64 left = MAX (due->instant - get_latest (&pause->from), 0);
 
       /* At the very instant at which it is due nothing is left that could be paused. */
-      if (get_earliest (&pause->from) >= safeguard_due_get_last_instant (due))
+      if (safeguard_moment_start (&pause->from) >= safeguard_due_get_last_instant (due))
         break;
       if (goes_on (pause))
         {
@@ -101,10 +95,12 @@ move_hours (const GArray *pauses, SafeguardCalendar *calendar, SafeguardDue *due
 
       /* The earliest due time moves only by the time that was certainly paused before it. */
       gint64 shortest
-          = left > 0 ? MAX (get_earliest (&pause->until) - get_latest (&pause->from), 0) : 0;
+          = left > 0 ? MAX (safeguard_moment_start (&pause->until) - get_latest (&pause->from), 0)
+                     : 0;
 
       due->instant += shortest;
-      due->range += MAX (get_latest (&pause->until) - get_earliest (&pause->from) - shortest, 0);
+      due->range
+          += MAX (get_latest (&pause->until) - safeguard_moment_start (&pause->from) - shortest, 0);
       due->day = safeguard_moment_from_instant (due->instant).day;
     }
 

@@ -957,3 +957,33 @@ safeguard_facts_get_number (const SafeguardFacts *self, const char *id, gint64 *
          && safeguard_vocabulary_get_fact (vocabulary, (guint)fact)->type == SAFEGUARD_FACT_NUMBER
          && safeguard_facts_get_value (self, (guint)fact, out);
 }
+
+int
+safeguard_vocabulary_find_flag (const SafeguardVocabulary *vocabulary, const char *id)
+{
+  int fact = id != NULL ? safeguard_vocabulary_find (vocabulary, id) : SAFEGUARD_NO_FACT;
+
+  return fact != SAFEGUARD_NO_FACT
+                 && safeguard_vocabulary_get_fact (vocabulary, (guint)fact)->type
+                        == SAFEGUARD_FACT_FLAG
+             ? fact
+             : SAFEGUARD_NO_FACT;
+}
+
+gboolean
+safeguard_vocabulary_add_flag_to_set (const SafeguardVocabulary *vocabulary,
+                                      int fact,
+                                      guint64 *words)
+{
+  if (fact == SAFEGUARD_NO_FACT
+      || safeguard_vocabulary_get_fact (vocabulary, (guint)fact)->type != SAFEGUARD_FACT_FLAG)
+    return FALSE;
+
+  guint slot = safeguard_vocabulary_get_slot (vocabulary, (guint)fact);
+  guint64 bit = G_GUINT64_CONSTANT (1) << (slot % 64);
+  gboolean fresh = (words[slot / 64] & bit) == 0;
+
+  words[slot / 64] |= bit;
+
+  return fresh;
+}

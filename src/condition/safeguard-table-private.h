@@ -71,6 +71,10 @@ SafeguardDecisionTable *safeguard_table_compile (SafeguardVocabulary *vocabulary
 SafeguardDecisionTable *safeguard_table_compile_when (SafeguardVocabulary *vocabulary,
                                                       const SafeguardNode *rule,
                                                       SafeguardIssueLog *log);
+/* The same for a condition on its own, which may be NULL. */
+SafeguardDecisionTable *safeguard_table_compile_condition (SafeguardVocabulary *vocabulary,
+                                                           const SafeguardNode *node,
+                                                           SafeguardIssueLog *log);
 /* Whether the facts meet any row for certain. */
 gboolean safeguard_table_is_met (const SafeguardDecisionTable *self, const SafeguardFacts *facts);
 /* A quick test for a caller with many tables. If this is not 0, the table can be met only if it

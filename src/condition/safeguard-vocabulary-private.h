@@ -108,6 +108,8 @@ const SafeguardFactDeclaration *safeguard_vocabulary_get_fact (const SafeguardVo
                                                                guint fact);
 /* SAFEGUARD_NO_FACT if none has that id, or is also called so. */
 int safeguard_vocabulary_find (const SafeguardVocabulary *self, const char *id);
+/* The same, but only for a flag. @id may be NULL. */
+int safeguard_vocabulary_find_flag (const SafeguardVocabulary *vocabulary, const char *id);
 /* Like find, but falls back to ignoring case and treating spaces and underscores as hyphens. Packs
  * must use exact ids. */
 int safeguard_vocabulary_understand (const SafeguardVocabulary *self, const char *word);
@@ -124,6 +126,11 @@ safeguard_vocabulary_find_value (const SafeguardVocabulary *self, guint fact, co
 /* The packed image of facts: flags in two sets of bits, the other facts in one word each. The slot
  * is the fact's bit among the flags, or its place among the others. */
 guint safeguard_vocabulary_get_slot (const SafeguardVocabulary *self, guint fact);
+/* Adds a flag to a set, unless an area has redefined it as a number or a choice. Returns whether it
+ * is new there. */
+gboolean safeguard_vocabulary_add_flag_to_set (const SafeguardVocabulary *vocabulary,
+                                               int fact,
+                                               guint64 *words);
 /* By the slot of each number and choice. Borrowed. */
 const SafeguardFactRange *safeguard_vocabulary_get_ranges (const SafeguardVocabulary *self);
 guint safeguard_vocabulary_get_n_flag_words (const SafeguardVocabulary *self);

@@ -346,7 +346,7 @@ add_documents (Content *self, SafeguardJson *json, GError **error)
       gap = self->picture_gap;
     }
   if (request->workbook
-      && !safeguard_door_add_workbook (make_document (self, WORKBOOK, error), json))
+      && !safeguard_door_add_file ("workbook", make_document (self, WORKBOOK, error), json))
     return FALSE;
   if (request->workbook && self->workbook_gap != NULL)
     gap = self->workbook_gap;

@@ -40,5 +40,5 @@ SafeguardResponse *safeguard_door_ask_files (SafeguardDoor *door,
 gboolean safeguard_file_request_require_input (const SafeguardFileRequest *self, GError **error);
 /* The same, for a request that also takes stored records. */
 gboolean safeguard_file_request_require_records (const SafeguardFileRequest *self, GError **error);
-/* Adds @book as "workbook", and takes it. FALSE if it is NULL. */
-gboolean safeguard_door_add_workbook (GBytes *book, SafeguardJson *builder);
+/* Adds @file in Base64 as the member @name, and takes it. FALSE if it is NULL. */
+gboolean safeguard_door_add_file (const char *name, GBytes *file, SafeguardJson *builder);

@@ -35,15 +35,15 @@ safeguard_file_request_require_records (const SafeguardFileRequest *self, GError
 }
 
 gboolean
-safeguard_door_add_workbook (GBytes *book, SafeguardJson *builder)
+safeguard_door_add_file (const char *name, GBytes *file, SafeguardJson *builder)
 {
-  if (book == NULL)
+  if (file == NULL)
     return FALSE;
 
-  g_autofree char *text = g_base64_encode (g_bytes_get_data (book, NULL), g_bytes_get_size (book));
+  g_autofree char *text = g_base64_encode (g_bytes_get_data (file, NULL), g_bytes_get_size (file));
 
-  safeguard_json_add_text (builder, "workbook", text);
-  g_bytes_unref (book);
+  safeguard_json_add_text (builder, name, text);
+  g_bytes_unref (file);
 
   return TRUE;
 }

@@ -393,23 +393,12 @@ evaluate_as_concern (const SafeguardSubject *subject, SafeguardJourney *journey,
              : NULL;
 }
 
-/* Returns NULL if the journey has no finding with @code. */
-static SafeguardFinding *
-find_finding (SafeguardJourneyRuling *journey, const char *code)
-{
-  const GPtrArray *findings = safeguard_ruling_peek_own_findings (SAFEGUARD_RULING (journey));
-
-  for (guint i = 0; i < findings->len; i++)
-    if (g_strcmp0 (safeguard_finding_get_code (findings->pdata[i]), code) == 0)
-      return findings->pdata[i];
-  return NULL;
-}
-
 /* The member "suggested" is the journey's too. */
 static void
 show_details (SafeguardResult *result, SafeguardJourneyRuling *details)
 {
-  SafeguardFinding *undated = find_finding (details, "sign-without-date");
+  SafeguardFinding *undated
+      = safeguard_ruling_find_own_finding (SAFEGUARD_RULING (details), "sign-without-date");
 
   safeguard_result_show_only (result, SAFEGUARD_RULING (details));
   SAFEGUARD_RULING (result)->lead = SAFEGUARD_RULING (details);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "safeguard-answer-summary-private.h"
+#include "safeguard-door-files-private.h"
 #include "safeguard-node-remedy-private.h"
 #include "safeguard-policy-show-private.h"
 #include "safeguard-responsibilities-private.h"
@@ -148,16 +149,11 @@ safeguard_door_policy_show (SafeguardRequest *request, SafeguardJson *builder, G
 
   if (wants_docx)
     {
-      g_autoptr (GBytes) file = safeguard_advice_review_write (request->catalogue, policy, overview,
-                                                               request->explain, error);
+      GBytes *file = safeguard_advice_review_write (request->catalogue, policy, overview,
+                                                    request->explain, error);
 
-      if (file == NULL)
+      if (!safeguard_door_add_file ("docx", file, builder))
         return FALSE;
-
-      g_autofree char *text
-          = g_base64_encode (g_bytes_get_data (file, NULL), g_bytes_get_size (file));
-
-      safeguard_json_add_text (builder, "docx", text);
     }
   safeguard_answer_summary_printf (request, builder, "The policy used for %s is: %s.", day, name);
   safeguard_json_end_object (builder);

@@ -212,21 +212,6 @@ add_csv (const SafeguardYearlyReport *report, SafeguardJson *builder)
 }
 
 static gboolean
-add_docx (const SafeguardYearlyReport *report, SafeguardJson *builder, GError **error)
-{
-  g_autoptr (GBytes) file = safeguard_report_write_docx (report, error);
-
-  if (file == NULL)
-    return FALSE;
-
-  g_autofree char *text = g_base64_encode (g_bytes_get_data (file, NULL), g_bytes_get_size (file));
-
-  safeguard_json_add_text (builder, "docx", text);
-
-  return TRUE;
-}
-
-static gboolean
 write_json (gpointer content, SafeguardJson *builder, GError **error)
 {
   const Content *self = content;
@@ -239,13 +224,15 @@ write_json (gpointer content, SafeguardJson *builder, GError **error)
 
       safeguard_json_add_text (builder, "html", page);
     }
-  if (self->docx && !add_docx (self->report, builder, error))
+  if (self->docx
+      && !safeguard_door_add_file ("docx", safeguard_report_write_docx (self->report, error),
+                                   builder))
     return FALSE;
   if (self->csv)
     add_csv (self->report, builder);
   if (self->workbook
-      && !safeguard_door_add_workbook (safeguard_report_write_workbook (self->report, error),
-                                       builder))
+      && !safeguard_door_add_file ("workbook",
+                                   safeguard_report_write_workbook (self->report, error), builder))
     return FALSE;
   safeguard_json_end_object (builder);
   safeguard_door_add_place (self->catalogue, self->area, builder);

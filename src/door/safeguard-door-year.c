@@ -163,16 +163,8 @@ add_choices (const SafeguardYearRecords *records, SafeguardJson *builder)
 static gboolean
 add_agenda (const Asked *asked, SafeguardJson *builder, GError **error)
 {
-  g_autoptr (GBytes) file = safeguard_year_write_agenda_docx (&asked->year, error);
-
-  if (file == NULL)
-    return FALSE;
-
-  g_autofree char *text = g_base64_encode (g_bytes_get_data (file, NULL), g_bytes_get_size (file));
-
-  safeguard_json_add_text (builder, "docx", text);
-
-  return TRUE;
+  return safeguard_door_add_file ("docx", safeguard_year_write_agenda_docx (&asked->year, error),
+                                  builder);
 }
 
 static gboolean
@@ -209,7 +201,7 @@ write_json (gpointer content, SafeguardJson *builder, GError **error)
   else if (!write_year (asked, builder, error))
     return FALSE;
   if ((asked->is_new || asked->workbook)
-      && !safeguard_door_add_workbook (make_workbook (asked, TRUE, error), builder))
+      && !safeguard_door_add_file ("workbook", make_workbook (asked, TRUE, error), builder))
     return FALSE;
   safeguard_json_end_object (builder);
   safeguard_door_add_place (asked->year.catalogue, asked->year.area, builder);

@@ -56,18 +56,6 @@ append_sentence (GString *text, const char *clause)
   g_string_append_printf (text, "%s%s.", text->len > 0 ? " " : "", sentence);
 }
 
-static gboolean
-has_finding (SafeguardVoteRuling *self, const char *code)
-{
-  const GPtrArray *findings = safeguard_ruling_peek_own_findings (SAFEGUARD_RULING (self));
-
-  for (guint i = 0; i < findings->len; i++)
-    if (strcmp (safeguard_finding_get_code (findings->pdata[i]), code) == 0)
-      return TRUE;
-
-  return FALSE;
-}
-
 /* --- a vote on whether to notify */
 
 static gboolean
@@ -430,6 +418,6 @@ safeguard_vote_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts 
   if (is_notifying || rule->about == NULL || self->row == SAFEGUARD_NO_ROW)
     return;
   tell_outcome (self, out);
-  if (has_finding (self, "sign-off-needed"))
+  if (safeguard_ruling_find_own_finding (SAFEGUARD_RULING (self), "sign-off-needed") != NULL)
     add_step_for (self, SAFEGUARD_VOTE_SIGNED_OFF, "Ask ", rule->sign_off, " to sign it off.", out);
 }

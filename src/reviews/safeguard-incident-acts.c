@@ -29,25 +29,6 @@ safeguard_incident_act_free (SafeguardIncidentAct *self)
   g_free (self);
 }
 
-/* Returns NULL, with an error in @log, if the condition cannot be read. */
-static SafeguardDecisionTable *
-compile_condition (SafeguardVocabulary *vocabulary,
-                   const SafeguardNode *node,
-                   SafeguardIssueLog *log)
-{
-  SafeguardTableRow row = {.id = "when", .rank = 1, .node = node};
-
-  row.condition = node != NULL ? safeguard_condition_read (vocabulary, node, log) : NULL;
-  if (row.condition == NULL)
-    return NULL;
-
-  SafeguardDecisionTable *table
-      = safeguard_table_compile (vocabulary, SAFEGUARD_PICK_FIRST, &row, 1, log);
-  safeguard_condition_unref (row.condition);
-
-  return table;
-}
-
 /* A user's older copy of another pack may lack a fact that a bundled pack lists, so that fact is
  * left out. (transfer container) (nullable) */
 static const char **
@@ -107,8 +88,10 @@ compile_act (const SafeguardRule *rule,
   safeguard_node_refuse_keys (node, safeguard_pack_incident_act_keys, log);
   self->id = g_strdup (rule->id);
   self->done_event = g_strconcat (SAFEGUARD_DONE_PREFIX, rule->id, NULL);
-  self->when = compile_condition (vocabulary, safeguard_node_require (node, "when", log), log);
-  self->unless = compile_condition (vocabulary, safeguard_node_get (node, "unless"), log);
+  self->when = safeguard_table_compile_condition (vocabulary,
+                                                  safeguard_node_require (node, "when", log), log);
+  self->unless
+      = safeguard_table_compile_condition (vocabulary, safeguard_node_get (node, "unless"), log);
   self->even_if = read_facts (vocabulary, safeguard_node_get (node, "even-if"), log);
   self->adults = adults;
   self->asks = read_facts (vocabulary, safeguard_node_get (node, "asks"), log);

@@ -233,3 +233,5 @@ void safeguard_review_tell_steps (SafeguardProceedingRuling *self,
  * leads the summary, otherwise NULL. (transfer full) */
 SafeguardClock *safeguard_review_tell_counted_back (SafeguardProceedingRuling *self,
                                                     SafeguardSummaryParts *out);
+/* Whether any criterion for notifying depends on @fact. */
+gboolean safeguard_reviews_criteria_use (const SafeguardReviews *reviews, guint fact);

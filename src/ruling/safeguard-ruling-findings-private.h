@@ -6,6 +6,8 @@
 /* Only the module's own findings, which include danger and signs of harm. This avoids working out
  * the rest for thousands of results. Borrowed. */
 GPtrArray *safeguard_ruling_peek_own_findings (SafeguardRuling *self);
+/* The first of those with @code, or NULL. */
+SafeguardFinding *safeguard_ruling_find_own_finding (SafeguardRuling *self, const char *code);
 
 /* The title of the pack with @id. Returns @id if none of the layers has it. */
 const char *safeguard_ruling_find_pack_title (const SafeguardLayers *layers, const char *id);

@@ -33,22 +33,6 @@ safeguard_silences_free (SafeguardSilences *self)
   g_free (self);
 }
 
-static SafeguardTable *
-compile_when (SafeguardVocabulary *vocabulary, const SafeguardNode *node, SafeguardIssueLog *log)
-{
-  SafeguardTableRow row = {.id = "when", .rank = 1, .node = node};
-  SafeguardTable *table = NULL;
-
-  row.condition = safeguard_condition_read (vocabulary, node, log);
-  if (row.condition == NULL)
-    return NULL;
-
-  table = safeguard_table_compile (vocabulary, SAFEGUARD_PICK_FIRST, &row, 1, log);
-  safeguard_condition_unref (row.condition);
-
-  return table;
-}
-
 SafeguardSilences *
 safeguard_silences_compile (SafeguardLayers *layers,
                             const char *const *where,
@@ -71,7 +55,8 @@ safeguard_silences_compile (SafeguardLayers *layers,
 
       Silence *silence = g_new0 (Silence, 1);
       silence->id = g_strdup (rule->id);
-      silence->when = when != NULL ? compile_when (vocabulary, when, log) : NULL;
+      silence->when
+          = when != NULL ? safeguard_table_compile_condition (vocabulary, when, log) : NULL;
       g_ptr_array_add (self->silences, silence);
     }
 

@@ -83,22 +83,6 @@ is_flag (const SafeguardVocabulary *vocabulary, int fact)
          && safeguard_vocabulary_get_fact (vocabulary, (guint)fact)->type == SAFEGUARD_FACT_FLAG;
 }
 
-/* Adds a flag to a set, unless an area has redefined it as a number or a choice. */
-static gboolean
-add_flag (const SafeguardSigns *self, int fact, guint64 *words)
-{
-  if (!is_flag (self->vocabulary, fact))
-    return FALSE;
-
-  guint slot = safeguard_vocabulary_get_slot (self->vocabulary, (guint)fact);
-  guint64 bit = G_GUINT64_CONSTANT (1) << (slot % 64);
-  gboolean fresh = (words[slot / 64] & bit) == 0;
-
-  words[slot / 64] |= bit;
-
-  return fresh;
-}
-
 static gboolean
 has_flag (const guint64 *words, guint slot)
 {
@@ -130,7 +114,8 @@ add_sign (SafeguardSigns *self, const char *id, guint64 *words)
         add_valued_sign (self, (guint)fact);
       return;
     }
-  if (!add_flag (self, fact, words) || words != self->sign_words)
+  if (!safeguard_vocabulary_add_flag_to_set (self->vocabulary, fact, words)
+      || words != self->sign_words)
     return;
 
   guint slot = safeguard_vocabulary_get_slot (self->vocabulary, (guint)fact);
@@ -233,7 +218,7 @@ read_asks (SafeguardSigns *self, const SafeguardNode *node, SafeguardIssueLog *l
     {
       int fact = safeguard_vocabulary_find (self->vocabulary, asks[i]);
 
-      if (add_flag (self, fact, self->ask_words))
+      if (safeguard_vocabulary_add_flag_to_set (self->vocabulary, fact, self->ask_words))
         g_array_append_val (self->asks, fact);
       else
         /* A fact that an area has redefined or switched off can never be answered "no". */
@@ -323,9 +308,12 @@ safeguard_signs_compile (SafeguardLayers *layers,
           self->counts_as, log);
     }
   for (guint i = 0; i < self->counts_as->len; i++)
-    add_flag (self, (int)g_array_index (self->counts_as, Pair, i).other, self->particular_words);
+    safeguard_vocabulary_add_flag_to_set (self->vocabulary,
+                                          (int)g_array_index (self->counts_as, Pair, i).other,
+                                          self->particular_words);
   for (guint i = 0; i < self->kinds->len; i++)
-    add_flag (self, (int)g_array_index (self->kinds, Pair, i).fact, self->wide_words);
+    safeguard_vocabulary_add_flag_to_set (
+        self->vocabulary, (int)g_array_index (self->kinds, Pair, i).fact, self->wide_words);
   for (guint i = 0; i < self->over->len; i++)
     {
       const Pair *pair = &g_array_index (self->over, Pair, i);
@@ -700,7 +688,7 @@ safeguard_signs_add_general (const SafeguardSigns *self, guint64 *words)
 
       if (!has_flag (words, pair->other_slot) || has_flag (absent, pair->other_slot))
         continue;
-      add_flag (self, (int)pair->fact, words);
+      safeguard_vocabulary_add_flag_to_set (self->vocabulary, (int)pair->fact, words);
       absent[pair->slot / 64] &= ~(G_GUINT64_CONSTANT (1) << (pair->slot % 64));
     }
 }

@@ -191,14 +191,7 @@ safeguard_observed_find_unmatched (SafeguardResult *result)
 static int
 find_flag (SafeguardThresholds *thresholds, const char *id)
 {
-  int fact
-      = id != NULL ? safeguard_vocabulary_find (thresholds->vocabulary, id) : SAFEGUARD_NO_FACT;
-
-  return fact != SAFEGUARD_NO_FACT
-                 && safeguard_vocabulary_get_fact (thresholds->vocabulary, (guint)fact)->type
-                        == SAFEGUARD_FACT_FLAG
-             ? fact
-             : SAFEGUARD_NO_FACT;
+  return safeguard_vocabulary_find_flag (thresholds->vocabulary, id);
 }
 
 /* Whether @fact is enough for a referral, under the national rules or the area's table. */
