@@ -205,7 +205,13 @@ print_rest (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   safeguard_page_heading (page, heading);
   print_late (result, page);
   print_unknown (result, page);
+
+  gsize before_doubts = page->text->len;
+
   print_doubts (answer, page);
+  /* The advice may be wrong if an event was left out, so these are never cut. */
+  if (page->text->len > before_doubts && safeguard_page_is_on_short_terminal (page))
+    page->n_advice_lines = safeguard_page_count_lines (page, 0);
   print_levels (result, "levels", command->explain ? G_MAXUINT : MAX_LEVELS, page);
   if (command->explain)
     print_levels (result, "episodes", G_MAXUINT, page);
@@ -216,6 +222,8 @@ static void
 print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
   safeguard_cli_print_suggestions (command, answer, page, print_rest);
+  if (!command->explain && safeguard_page_is_on_short_terminal (page))
+    safeguard_page_cut (page, 0);
 }
 
 /* --- one child of a council's files */

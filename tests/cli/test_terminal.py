@@ -4,6 +4,7 @@ import contextlib
 import fcntl
 import json
 import os
+import pathlib
 import struct
 import subprocess
 import termios
@@ -80,6 +81,23 @@ class Terminal(CommandTest):
         self.assertRegex(last, r'^  and \d+ more lines \(see --explain\)$')
         self.assertEqual(self.at_terminal(80, arguments, is_piped=True, height=24), self.text(*arguments))
 
+    def write_journey(self, *events):
+        example = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT'], 'examples', 'files', 'journey.json')
+        journey = json.loads(example.read_text(encoding='utf-8'))
+        journey['events'] += events
+        return 'journey', self.file('j.json', json.dumps(journey)), '--at', '2027-01-04'
+
+    def test_a_journey_fits_unless_it_is_explained(self):
+        arguments = self.write_journey()
+        lines = self.lines_on_small_terminal(*arguments)
+        self.assertIn(len(lines), range(15, 24))
+        self.assertRegex(lines[-1], r'^  and \d+ more lines \(see --explain\)$')
+        self.assertIn(SCROLL_UP, self.lines_on_small_terminal(*arguments, '--explain'))
+
+    def test_a_journey_keeps_what_it_asks_you_to_check(self):
+        lines = self.lines_on_small_terminal(*self.write_journey({'type': 'core-group-held', 'at': '2027-06-01'}))
+        self.assertIn('  check ', [line[:8] for line in lines])
+
     def test_the_heading_of_the_questions_is_cut_with_the_first_question(self):
         self.text('new', 'concern', 'c2.json', '--area', 'stockport')
         self.text('add', 'c2.json', 'facts', 'at=2026-12-01', 'record-keeper=teacher', 'abuse=yes')
@@ -117,8 +135,7 @@ class Terminal(CommandTest):
         self.assertEqual(shown.split('When?')[0].count(SCROLL_UP), 1)
 
     def count_entries(self):
-        with open(os.path.join(self.folder, 'c1.json'), encoding='utf-8') as file:
-            return len(json.load(file)['events'])
+        return len(json.loads((self.folder / 'c1.json').read_text(encoding='utf-8'))['events'])
 
     def test_an_errors_list_wraps_between_words(self):
         self.text('new', 'incident', 'r1.json', '--area', 'leeds')
