@@ -3,6 +3,11 @@
 
 #include <safeguard/safeguard.h>
 
+/* Points @item at each element of a GArray. The loop must not add to @array. */
+#define SAFEGUARD_ARRAY_FOREACH(Type, item, array)                                                 \
+  for (Type *item = (Type *)(gpointer)(array)->data;                                               \
+       item != NULL && item < (Type *)(gpointer)(array)->data + (array)->len; item++)
+
 /* Takes the items (GObjects of @item_type, each owned) out of @items, which is freed. */
 GListModel *safeguard_list_new_take (GType item_type, GPtrArray *items);
 GListModel *safeguard_list_new_empty (GType item_type);

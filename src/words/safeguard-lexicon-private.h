@@ -286,11 +286,6 @@ typedef struct
   SafeguardRuns runs;
 } SafeguardFound;
 
-/* The loop must not add to @array. */
-#define SAFEGUARD_FOUND_FOREACH(one, array)                                                        \
-  for (SafeguardFound *one = (gpointer)(array)->data;                                              \
-       one != NULL && one < &g_array_index (array, SafeguardFound, (array)->len); one++)
-
 /* Whether there are more than @most meaningful words outside the runs. */
 gboolean
 safeguard_words_stand_in_more (const SafeguardWords *self, const SafeguardRuns *runs, guint most);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Matches frames and phrases, and works out whether the text asserts each match. */
 #include "safeguard-lexicon-private.h"
+#include "safeguard-list-private.h"
 
 #include <string.h>
 
@@ -856,7 +857,7 @@ is_covered (const GArray *all, const SafeguardFound *found, const guint8 *ordina
 static gboolean
 is_edge_of_need (const GArray *all, guint at)
 {
-  SAFEGUARD_FOUND_FOREACH (one, all)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardFound, one, all)
     {
       guint from = one->runs.run[0].from, to = one->runs.run[one->runs.n - 1].to;
       SafeguardLeadsTo leads_to = one->meaning->leads_to;
@@ -872,7 +873,7 @@ is_edge_of_need (const GArray *all, guint at)
 static gboolean
 is_found_in (const GArray *all, const SafeguardRuns *runs)
 {
-  SAFEGUARD_FOUND_FOREACH (one, all)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardFound, one, all)
     if (count_common (runs, &one->runs) > 0)
       return TRUE;
 
@@ -900,7 +901,7 @@ find_beside_needs (SafeguardWords *self, GArray *all)
   for (guint i = 1; i < self->words->len; i++)
     if ((parted & 1u << i) != 0)
       g_array_index (self->words, SafeguardWord, i).pause = SAFEGUARD_PAUSE_NONE;
-  SAFEGUARD_FOUND_FOREACH (one, more)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardFound, one, more)
     if (one->is_alone && may_be_an_item (self, one->meaning) && !is_found_in (all, &one->runs))
       g_array_append_val (all, *one);
 }
@@ -958,7 +959,7 @@ safeguard_words_find (SafeguardWords *self)
   find_phrases (self, all);
   find_beside_needs (self, all);
   drop_denials_across_sentences (self, all);
-  SAFEGUARD_FOUND_FOREACH (found, all)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardFound, found, all)
     {
       gboolean is_ordinary
           = found->meaning == safeguard_ordinary && !has_slips (self, &found->runs);

@@ -6,6 +6,7 @@
  *
  * The numbers are in points. learn/README.md says how they were chosen. */
 #include "safeguard-points-private.h"
+#include "safeguard-list-private.h"
 #include "safeguard-words-neutral-private.h"
 
 #define CONCERN_LIMIT(words) ((words)->lexicon->is_older ? -24 : -12)
@@ -93,7 +94,7 @@ score_note (const SafeguardWords *words)
 gboolean
 safeguard_found_states_death (const GArray *found)
 {
-  SAFEGUARD_FOUND_FOREACH (one, found)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardFound, one, found)
     if (one->said == SAFEGUARD_SAID_PRESENT && g_strcmp0 (one->meaning->fact, "child-died") == 0)
       return TRUE;
 

@@ -7,6 +7,7 @@
  * usual. */
 #include "safeguard-points-private.h"
 
+#include "safeguard-list-private.h"
 #include "safeguard-plain-words-private.h"
 
 /* clang-format off */
@@ -77,7 +78,7 @@ static SafeguardPattern baby_news = {
 static void
 doubt_fostering (GArray *found)
 {
-  SAFEGUARD_FOUND_FOREACH (one, found)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardFound, one, found)
     if (one->said == SAFEGUARD_SAID_PRESENT && g_str_equal (one->meaning->id, "privately-fostered"))
       one->said = SAFEGUARD_SAID_DOUBTFUL;
 }

@@ -7,6 +7,7 @@
  *
  * The numbers are in points. They were chosen by cross-validation: see learn/README.md. */
 #include "safeguard-points-private.h"
+#include "safeguard-list-private.h"
 #include "safeguard-words-neutral-private.h"
 
 #include <string.h>
@@ -89,7 +90,7 @@ safeguard_found_get_highest (const GArray *found)
 {
   SafeguardLeadsTo highest = SAFEGUARD_LEADS_TO_NONE;
 
-  SAFEGUARD_FOUND_FOREACH (one, found)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardFound, one, found)
     if (one->said == SAFEGUARD_SAID_PRESENT)
       highest = MAX (highest, one->meaning->leads_to);
 
@@ -99,7 +100,7 @@ safeguard_found_get_highest (const GArray *found)
 gboolean
 safeguard_found_states (const GArray *found, const char *id)
 {
-  SAFEGUARD_FOUND_FOREACH (one, found)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardFound, one, found)
     if (one->said == SAFEGUARD_SAID_PRESENT && g_str_equal (one->meaning->id, id))
       return TRUE;
 
@@ -113,7 +114,7 @@ count_other_words (const SafeguardWords *words)
   g_autofree guint8 *in_frame = g_new0 (guint8, words->words->len + 1);
   guint n = 0;
 
-  SAFEGUARD_FOUND_FOREACH (one, words->found)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardFound, one, words->found)
     SAFEGUARD_RUN_WORD_FOREACH (at, &one->runs)
       in_frame[at] = TRUE;
   for (guint i = 0; i < words->words->len; i++)
@@ -137,7 +138,7 @@ is_phrase (const SafeguardWords *words)
 static gboolean
 is_all_denied (const GArray *found)
 {
-  SAFEGUARD_FOUND_FOREACH (one, found)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardFound, one, found)
     if (one->said != SAFEGUARD_SAID_DENIED && one->said != SAFEGUARD_SAID_DOUBTFUL
         && one->said != SAFEGUARD_SAID_IN_A_TALE)
       return FALSE;
@@ -164,7 +165,7 @@ says_too_little (const SafeguardWords *words)
 {
   if (words->n_written <= 1 || words->words->len == 0)
     return TRUE;
-  SAFEGUARD_FOUND_FOREACH (one, words->found)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardFound, one, words->found)
     if (strcmp (one->meaning->id, "age") == 0 && one->runs.run[0].from <= measure_subject (words)
         && one->runs.run[one->runs.n - 1].to == words->words->len)
       return TRUE;
@@ -272,7 +273,7 @@ keep_stated (SafeguardTriage *self, const GArray *found, guint offset)
 gboolean
 safeguard_found_has_current_danger (const GArray *found)
 {
-  SAFEGUARD_FOUND_FOREACH (one, found)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardFound, one, found)
     if (one->is_current_danger)
       return TRUE;
 
@@ -357,7 +358,7 @@ consider_items (const Note *note)
 {
   const Scores stated = {{PHRASE_SCORE, PHRASE_SCORE, PHRASE_SCORE, PHRASE_SCORE}};
 
-  SAFEGUARD_FOUND_FOREACH (one, note->words->found)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardFound, one, note->words->found)
     {
       SafeguardSpan span = {one->runs.run[0].from, one->runs.run[0].to};
       gboolean is_item = one->said == SAFEGUARD_SAID_PRESENT && one->runs.n == 1

@@ -200,9 +200,8 @@ add_for_each_group (Examples *self, const SafeguardNode *example)
   g_autoptr (GArray) groups
       = safeguard_layers_collect (self->review->thresholds->layers, "governance.bodies", NULL);
 
-  for (guint i = 0; i < groups->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardRule, group, groups)
     {
-      const SafeguardRule *group = &g_array_index (groups, SafeguardRule, i);
       const char *name = safeguard_node_say (group->node, "name");
       g_autofree char *title = g_strjoin (" ", name != NULL ? name : group->id,
                                           safeguard_node_say (example, "each-group"), NULL);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The contributors to the pooled fund, and their amounts. */
 #include "safeguard-interview-inside-private.h"
+#include "safeguard-list-private.h"
 
 #include <string.h>
 
@@ -20,10 +21,8 @@ add_contributor (GArray *givers, Giver giver, const SafeguardReply *gives)
     return;
 
   giver.pence = gives->value != NULL ? gives->number : -1;
-  for (guint i = 0; i < givers->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (Giver, known, givers)
     {
-      Giver *known = &g_array_index (givers, Giver, i);
-
       if (strcmp (known->id, giver.id) != 0 && g_ascii_strcasecmp (known->name, giver.name) != 0)
         continue;
       if (giver.pence >= 0)
@@ -73,9 +72,8 @@ safeguard_new_pack_write_fund (SafeguardNewPack *self)
   g_autoptr (GString) open = g_string_new (NULL);
   const char *cite = safeguard_new_pack_cite (self, "fund", 0);
 
-  for (guint i = 0; i < givers->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const Giver, giver, givers)
     {
-      const Giver *giver = &g_array_index (givers, Giver, i);
       g_autofree char *pounds = safeguard_pence_to_text (giver->pence);
 
       if (giver->pence < 0)
@@ -97,15 +95,10 @@ safeguard_new_pack_write_fund (SafeguardNewPack *self)
                           "    work: {name: Work of the partnership, kind: expenditure, cite: %s}\n"
                           "  contributors:",
                           cite, cite);
-  for (guint i = 0; i < givers->len; i++)
-    {
-      const Giver *giver = &g_array_index (givers, Giver, i);
-
-      safeguard_new_pack_add (
-          self, SAFEGUARD_PART_FUNDING,
-          "    %s:\n      name: %s\n      heading: contributions\n      cite: %s", giver->id,
-          safeguard_new_pack_quote (self, giver->name), giver->cite);
-    }
+  SAFEGUARD_ARRAY_FOREACH (const Giver, giver, givers)
+    safeguard_new_pack_add (self, SAFEGUARD_PART_FUNDING,
+                            "    %s:\n      name: %s\n      heading: contributions\n      cite: %s",
+                            giver->id, safeguard_new_pack_quote (self, giver->name), giver->cite);
   safeguard_new_pack_add (self, SAFEGUARD_PART_FUNDING,
                           "  shares:\n    says: Each contributor pays a fixed amount every year.\n"
                           "    flat:  # in pence\n%s    cite: %s",

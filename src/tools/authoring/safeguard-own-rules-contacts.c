@@ -2,6 +2,7 @@
 /* A partnership's own phone numbers. */
 #include "safeguard-own-rules-form-private.h"
 
+#include "safeguard-list-private.h"
 #include "safeguard-telephones-private.h"
 
 #define PRINT(...) SAFEGUARD_OWN_PRINT (self, __VA_ARGS__)
@@ -27,9 +28,8 @@ find_current (const GArray *rules, const Contact *contact)
 {
   const SafeguardRule *found = NULL;
 
-  for (guint i = 0; i < rules->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardRule, rule, rules)
     {
-      const SafeguardRule *rule = &g_array_index (rules, SafeguardRule, i);
       const char *concerns = safeguard_node_say (rule->node, "concerns");
 
       if ((g_strcmp0 (concerns, contact->concerns) == 0

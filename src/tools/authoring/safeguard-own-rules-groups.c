@@ -3,6 +3,7 @@
 #include "safeguard-own-rules-form-private.h"
 
 #include "safeguard-decision-words-private.h"
+#include "safeguard-list-private.h"
 #include "safeguard-short-private.h"
 
 #define PRINT(...) SAFEGUARD_OWN_PRINT (self, __VA_ARGS__)
@@ -195,14 +196,10 @@ safeguard_own_form_add_groups (SafeguardOwnForm *self)
   g_autoptr (GArray) votes = safeguard_layers_collect (self->before, "governance.votes", NULL);
 
   self->subject = "Groups and quorums";
-  for (guint i = 0; i < groups->len; i++)
-    {
-      const SafeguardRule *group = &g_array_index (groups, SafeguardRule, i);
-
-      if (!safeguard_own_is_national (group->pack)
-          && safeguard_node_get (group->node, "no-meeting") == NULL)
-        add_group (self, group);
-    }
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardRule, group, groups)
+    if (!safeguard_own_is_national (group->pack)
+        && safeguard_node_get (group->node, "no-meeting") == NULL)
+      add_group (self, group);
   for (guint number = 1; number <= MAX_NEW_GROUPS && add_new_group (self, number); number++)
     ;
   self->subject = "Votes";

@@ -6,6 +6,7 @@
 
 #include "safeguard-bundled-model-private.h"
 #include "safeguard-limit-private.h"
+#include "safeguard-list-private.h"
 #include "safeguard-model-private.h"
 #include "safeguard-unconfirmed-private.h"
 
@@ -91,14 +92,10 @@ check_order (SafeguardOwnForm *self, const GArray *steps, const Step *step)
 {
   const Step *soonest = step;
 
-  for (guint i = 0; i < steps->len; i++)
-    {
-      const Step *later = &g_array_index (steps, Step, i);
-
-      if (later->rank > step->rank && later->hours < soonest->hours
-          && g_str_equal (later->starts, step->starts))
-        soonest = later;
-    }
+  SAFEGUARD_ARRAY_FOREACH (const Step, later, steps)
+    if (later->rank > step->rank && later->hours < soonest->hours
+        && g_str_equal (later->starts, step->starts))
+      soonest = later;
   if (soonest != step)
     safeguard_own_form_warn (self, step->row,
                              PRINT ("“%s” (%s) is due after “%s” (%s), but needs to be done first. "
@@ -159,14 +156,10 @@ safeguard_own_form_add_reviews (SafeguardOwnForm *self)
 
   self->subject = "Rapid reviews";
   add_review_step (self, steps, safeguard_rules_find (rules, "notify-panel"));
-  for (guint i = 0; i < rules->len; i++)
-    {
-      const SafeguardRule *rule = &g_array_index (rules, SafeguardRule, i);
-
-      if (g_strcmp0 (safeguard_node_say (rule->node, "stage"), "rapid-review") == 0
-          && !g_str_equal (rule->id, "rapid-review"))
-        add_review_step (self, steps, rule);
-    }
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardRule, rule, rules)
+    if (g_strcmp0 (safeguard_node_say (rule->node, "stage"), "rapid-review") == 0
+        && !g_str_equal (rule->id, "rapid-review"))
+      add_review_step (self, steps, rule);
   add_review_step (self, steps, safeguard_rules_find (rules, "rapid-review"));
   for (guint i = 0; i < steps->len; i++)
     check_order (self, steps, &g_array_index (steps, Step, i));

@@ -540,9 +540,8 @@ try_each (OwnRules *self, const GArray *rows, gboolean should_reject)
 {
   gboolean is_any_used = FALSE;
 
-  for (guint i = 0; i < rows->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const ChangedRow, row, rows)
     {
-      const ChangedRow *row = &g_array_index (rows, ChangedRow, i);
       g_autoptr (GError) error = NULL;
 
       if (!g_hash_table_remove (self->form.left_out, row->id))

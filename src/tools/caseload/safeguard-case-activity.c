@@ -3,6 +3,7 @@
 #include "safeguard-case-activity-private.h"
 
 #include "safeguard-caseload-care-private.h"
+#include "safeguard-list-private.h"
 
 #include <string.h>
 
@@ -264,10 +265,8 @@ count_child (Counter *self)
 {
   gboolean looked_after = FALSE;
 
-  for (guint i = 0; i < self->rows->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardCaseRow, row, self->rows)
     {
-      const SafeguardCaseRow *row = &g_array_index (self->rows, SafeguardCaseRow, i);
-
       if (safeguard_case_row_is_referral (row))
         count_on (self, SAFEGUARD_ACTIVITY_REFERRALS, row->from);
       else if (row->kind == SAFEGUARD_CASE_ASSESSMENT)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Whether the files can show each measure of looked-after children or visits, and if not, why. */
 #include "safeguard-case-care-private.h"
+#include "safeguard-list-private.h"
 
 #define BIT(field) SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_##field)
 #define FORM(form) (1u << SAFEGUARD_CARE_##form)
@@ -236,12 +237,8 @@ safeguard_care_clear_unreliable (GArray *tallies, SafeguardCaseCounting *countin
       if (!is_unreliable (tallies, kind))
         continue;
       cleared |= G_GUINT64_CONSTANT (1) << kind;
-      for (guint i = 0; i < tallies->len; i++)
-        {
-          SafeguardTally *tally = &g_array_index (tallies, SafeguardTally, i);
-
-          tally->numerators[kind] = tally->denominators[kind] = tally->left_out[kind] = 0;
-        }
+      SAFEGUARD_ARRAY_FOREACH (SafeguardTally, tally, tallies)
+        tally->numerators[kind] = tally->denominators[kind] = tally->left_out[kind] = 0;
       if (counting != NULL && counting->found[kind] != NULL)
         g_array_set_size (counting->found[kind], 0);
     }

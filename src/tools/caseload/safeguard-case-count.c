@@ -9,6 +9,7 @@
 #include "safeguard-case-care-private.h"
 #include "safeguard-ledger-private.h"
 #include "safeguard-case-concerns-private.h"
+#include "safeguard-list-private.h"
 
 typedef struct
 {
@@ -377,9 +378,8 @@ safeguard_case_rows_find_reviews (const SafeguardCaseRows *self)
   if (self->concerns != NULL && self->concerns->has_every_review && self->files->len == 1)
     return 1;
 
-  for (guint i = 0; i < self->rows->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardCaseRow, row, self->rows)
     {
-      const SafeguardCaseRow *row = &g_array_index (self->rows, SafeguardCaseRow, i);
       gboolean reviewed
           = row->kind == SAFEGUARD_CASE_CARE_REVIEW && (row->says & SAFEGUARD_CASE_LATEST) == 0;
       gint of = reviewed ? safeguard_day_number_get_financial_year (row->from) : 0;
@@ -450,12 +450,8 @@ clear_unknown (const Counter *self, GArray *tallies)
     {
       if (self->scopes[kind].status != SAFEGUARD_SCOPE_NOT_KNOWN)
         continue;
-      for (guint i = 0; i < tallies->len; i++)
-        {
-          SafeguardTally *tally = &g_array_index (tallies, SafeguardTally, i);
-
-          tally->numerators[kind] = tally->denominators[kind] = tally->left_out[kind] = 0;
-        }
+      SAFEGUARD_ARRAY_FOREACH (SafeguardTally, tally, tallies)
+        tally->numerators[kind] = tally->denominators[kind] = tally->left_out[kind] = 0;
       if (self->counting != NULL && self->counting->found[kind] != NULL)
         g_array_set_size (self->counting->found[kind], 0);
     }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Data errors that can be found only after all the files are read. */
 #include "safeguard-case-rows-private.h"
+#include "safeguard-list-private.h"
 
 #include <string.h>
 
@@ -41,10 +42,8 @@ survey (const SafeguardCaseRows *self)
 {
   guint8 *has = g_new0 (guint8, (gsize)self->ids->len + 1);
 
-  for (guint i = 0; i < self->rows->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardCaseRow, row, self->rows)
     {
-      const SafeguardCaseRow *row = &g_array_index (self->rows, SafeguardCaseRow, i);
-
       if (row->kind == SAFEGUARD_CASE_REFERRAL
           || (row->kind == SAFEGUARD_CASE_ASSESSMENT && row->from != 0))
         has[row->child] |= HAS_START;

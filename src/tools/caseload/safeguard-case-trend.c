@@ -9,6 +9,7 @@
 #include "safeguard-case-periods-private.h"
 #include "safeguard-caseload-publish-private.h"
 #include "safeguard-issue-remedy-private.h"
+#include "safeguard-list-private.h"
 
 #define DEFAULT_MONTHS 12
 #define MAX_GROUPS 200
@@ -161,10 +162,8 @@ add_activity (Builder *self, const SafeguardCaseload *month, guint index)
 {
   g_autoptr (GArray) rows = safeguard_caseload_list_activity (month, self->trend->threshold);
 
-  for (guint i = 0; i < rows->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardActivityRow, row, rows)
     {
-      const SafeguardActivityRow *row = &g_array_index (rows, SafeguardActivityRow, i);
-
       if (row->by != NULL || row->number == SAFEGUARD_ACTIVITY_UNKNOWN)
         continue;
       if (self->activity[row->kind] == NULL)

@@ -6,6 +6,7 @@
 #include "safeguard-case-gather-private.h"
 #include "safeguard-case-overlaps-private.h"
 #include "safeguard-ledger-private.h"
+#include "safeguard-list-private.h"
 
 /* A child's history ends with their death, their 18th birthday or the last return that includes
  * them. Work that was open at the end of a year should be in the next year's files. If it is not,
@@ -21,16 +22,12 @@ is_lost (guint told, guint of_returns, SafeguardDayNumber until)
 static gboolean
 has_open (const GArray *rows, gboolean care)
 {
-  for (guint i = 0; i < rows->len; i++)
-    {
-      const SafeguardCaseRow *row = &g_array_index (rows, SafeguardCaseRow, i);
-
-      if (row->to == 0
-          && (row->kind == SAFEGUARD_CASE_CARE
-              || (!care
-                  && (row->kind == SAFEGUARD_CASE_REFERRAL || row->kind == SAFEGUARD_CASE_PLAN))))
-        return TRUE;
-    }
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardCaseRow, row, rows)
+    if (row->to == 0
+        && (row->kind == SAFEGUARD_CASE_CARE
+            || (!care
+                && (row->kind == SAFEGUARD_CASE_REFERRAL || row->kind == SAFEGUARD_CASE_PLAN))))
+      return TRUE;
 
   return FALSE;
 }

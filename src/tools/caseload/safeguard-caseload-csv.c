@@ -5,6 +5,7 @@
 
 #include "safeguard-case-concerns-private.h"
 #include "safeguard-csv-writer-private.h"
+#include "safeguard-list-private.h"
 
 typedef struct
 {
@@ -156,12 +157,8 @@ add_rows (GString *csv,
           add_day (csv, period->from);
           add_day (csv, period->to);
         }
-      for (guint i = 0; i < columns->len; i++)
-        {
-          const Column *column = &g_array_index (columns, Column, i);
-
-          add_cell (csv, safeguard_listing_read_cell (table, row, column->index), column->type);
-        }
+      SAFEGUARD_ARRAY_FOREACH (const Column, column, columns)
+        add_cell (csv, safeguard_listing_read_cell (table, row, column->index), column->type);
       g_string_append (csv, "\r\n");
     }
 }

@@ -8,6 +8,7 @@
 #include "safeguard-issue-private.h"
 #include "safeguard-case-concerns-private.h"
 #include "safeguard-journey-private.h"
+#include "safeguard-list-private.h"
 
 typedef struct
 {
@@ -273,10 +274,8 @@ find_uncovered (const SafeguardCaseload *self,
       |= has_lost (rows, SAFEGUARD_CASE_ASSESSMENT)
          || (has_lost (rows, SAFEGUARD_CASE_REFERRAL) && has_care (rows));
   cut[SAFEGUARD_CASE_DUTY_CONFERENCE] |= has_lost (rows, SAFEGUARD_CASE_ENQUIRY);
-  for (guint i = 0; i < self->duties->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardCaseDuty, duty, self->duties)
     {
-      const SafeguardCaseDuty *duty = &g_array_index (self->duties, SafeguardCaseDuty, i);
-
       if (duty->child != child)
         continue;
       is_reviewed |= duty->kind == SAFEGUARD_CASE_DUTY_CARE_REVIEW;

@@ -129,10 +129,8 @@ write_faults (const SafeguardCaseRows *rows, SafeguardJson *builder)
   safeguard_json_add_integer (builder, "rows_left_out", (gint64)rows->n_left_out);
   safeguard_json_add_items (builder, "fault_rules", rows->broken, write_broken);
   safeguard_json_begin_list (builder, "fault_list");
-  for (guint i = 0; i < rows->faults->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardCaseFault, fault, rows->faults)
     {
-      const SafeguardCaseFault *fault = &g_array_index (rows->faults, SafeguardCaseFault, i);
-
       safeguard_json_begin_object (builder);
       safeguard_json_add_text (builder, "file", safeguard_issue_get_source (fault->issue));
       if (fault->row != 0)
@@ -153,10 +151,8 @@ write_states (SafeguardCaseload *self, SafeguardJson *builder)
   guint numbers[SAFEGUARD_CASE_DUTY_N][SAFEGUARD_CASE_STATE_N] = {{0}};
   guint n_kinds = SAFEGUARD_CASE_DUTY_PLAN_VISIT; /* local duties appear only where they apply */
 
-  for (guint i = 0; i < self->duties->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardCaseDuty, duty, self->duties)
     {
-      const SafeguardCaseDuty *duty = &g_array_index (self->duties, SafeguardCaseDuty, i);
-
       numbers[duty->kind][duty->state]++;
       n_kinds = MAX (n_kinds, duty->kind + 1u);
     }

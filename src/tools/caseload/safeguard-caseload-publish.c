@@ -507,9 +507,8 @@ write_measures (const Publication *self, GHashTable *named, SafeguardJson *build
   g_autoptr (GArray) rows = list_measures (self, named);
 
   safeguard_json_begin_list (builder, "measures");
-  for (guint i = 0; i < rows->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardPublishedMeasure, row, rows)
     {
-      const SafeguardPublishedMeasure *row = &g_array_index (rows, SafeguardPublishedMeasure, i);
       SafeguardMeasureScope scope = safeguard_caseload_find_scope (self->caseload, row->kind);
 
       safeguard_json_begin_object (builder);

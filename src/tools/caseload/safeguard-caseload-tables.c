@@ -6,6 +6,7 @@
 #include "safeguard-caseload-publish-private.h"
 #include "safeguard-caseload-scopes-private.h"
 #include "safeguard-issue-private.h"
+#include "safeguard-list-private.h"
 
 /* A suppressed number is a star, as in the Department for Education's tables. */
 static void
@@ -52,9 +53,8 @@ safeguard_caseload_count_duties (const SafeguardCaseload *self,
 
   for (guint i = 0; i < SAFEGUARD_CASE_DUTY_N; i++)
     counts[i] = (SafeguardDutyCounts){0};
-  for (guint i = 0; i < self->duties->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardCaseDuty, duty, self->duties)
     {
-      const SafeguardCaseDuty *duty = &g_array_index (self->duties, SafeguardCaseDuty, i);
       SafeguardDutyCounts *count = &counts[duty->kind];
 
       count->overdue += duty->state == SAFEGUARD_CASE_STATE_OVERDUE;
@@ -182,10 +182,8 @@ make_published_measures (SafeguardCaseload *self, guint threshold)
   g_autofree char *title = safeguard_caseload_name_publication (self);
   SafeguardListing *table = safeguard_listing_new ("measures", title, columns);
 
-  for (guint i = 0; i < rows->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardPublishedMeasure, row, rows)
     {
-      const SafeguardPublishedMeasure *row = &g_array_index (rows, SafeguardPublishedMeasure, i);
-
       put_measure (table, self, row);
       put_comparisons (table, row);
       safeguard_listing_put_text (
@@ -318,10 +316,8 @@ make_activity (SafeguardCaseload *self, const SafeguardCaseTableOptions *options
   g_autofree char *title = g_strdup_printf ("Activity, %s to %s", from, to);
   SafeguardListing *table = safeguard_listing_new ("activity", title, safeguard_activity_columns);
 
-  for (guint i = 0; i < rows->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardActivityRow, row, rows)
     {
-      const SafeguardActivityRow *row = &g_array_index (rows, SafeguardActivityRow, i);
-
       safeguard_listing_put_text (table, row->id);
       safeguard_listing_put_text (table, row->name);
       safeguard_listing_put_text (table, row->by);

@@ -14,6 +14,7 @@
 #include "safeguard-caseload-scopes-private.h"
 #include "safeguard-issue-private.h"
 #include "safeguard-ledger-private.h"
+#include "safeguard-list-private.h"
 #include "safeguard-listing-table-private.h"
 #include "safeguard-workbook-writer-private.h"
 
@@ -218,10 +219,8 @@ write_activity_rows (Writer *self, guint threshold)
 {
   g_autoptr (GArray) rows = safeguard_caseload_list_activity (self->caseload, threshold);
 
-  for (guint i = 0; i < rows->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardActivityRow, row, rows)
     {
-      const SafeguardActivityRow *row = &g_array_index (rows, SafeguardActivityRow, i);
-
       begin_row (self);
       safeguard_workbook_put_text (self->book, row->name);
       safeguard_workbook_put_text (self->book, row->by);
@@ -304,9 +303,8 @@ write_published_rows (Writer *self, guint threshold)
 {
   g_autoptr (GArray) rows = safeguard_caseload_list_published (self->caseload, threshold);
 
-  for (guint i = 0; i < rows->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardPublishedMeasure, row, rows)
     {
-      const SafeguardPublishedMeasure *row = &g_array_index (rows, SafeguardPublishedMeasure, i);
       double numerator = (double)row->numerator, denominator = (double)row->denominator;
 
       begin_row (self);
@@ -355,9 +353,8 @@ write_counted_rows (Writer *self, SafeguardMeasureKind kind, const GArray *count
 {
   const SafeguardCareHeadings *care = safeguard_care_get_headings (kind);
 
-  for (guint i = 0; i < counted->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardCaseCounted, one, counted)
     {
-      const SafeguardCaseCounted *one = &g_array_index (counted, SafeguardCaseCounted, i);
       SafeguardListedChild child = safeguard_caseload_get_listed (self->caseload, one);
 
       begin_row (self);
@@ -523,9 +520,8 @@ write_faults (Writer *self)
 
   safeguard_workbook_begin_sheet (self->book, "Faults", headings);
   for (guint i = 0; i < G_N_ELEMENTS (costs); i++)
-    for (guint j = 0; j < faults->len; j++)
+    SAFEGUARD_ARRAY_FOREACH (const SafeguardCaseFault, fault, faults)
       {
-        const SafeguardCaseFault *fault = &g_array_index (faults, SafeguardCaseFault, j);
         guint place = fault->row != 0 ? fault->row : safeguard_issue_get_line (fault->issue);
 
         if (fault->cost != costs[i].cost)

@@ -264,9 +264,8 @@ guess_year (const SafeguardCaseRows *rows)
   guint n = 0;
   gint alone = 0;
 
-  for (guint i = 0; i < rows->rows->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardCaseRow, row, rows->rows)
     {
-      const SafeguardCaseRow *row = &g_array_index (rows->rows, SafeguardCaseRow, i);
       SafeguardDayNumber day = find_last_day (row, rows->today);
       gint year = day != 0 ? safeguard_day_number_get_financial_year (day) : 0;
 
@@ -1101,13 +1100,9 @@ find_duties (SafeguardCaseload *self, SafeguardCaseState state, SafeguardDayNumb
 {
   GPtrArray *found = g_ptr_array_new ();
 
-  for (guint i = 0; i < self->duties->len; i++)
-    {
-      SafeguardCaseDuty *duty = &g_array_index (self->duties, SafeguardCaseDuty, i);
-
-      if (duty->state == state && duty->due <= until)
-        g_ptr_array_add (found, duty);
-    }
+  SAFEGUARD_ARRAY_FOREACH (SafeguardCaseDuty, duty, self->duties)
+    if (duty->state == state && duty->due <= until)
+      g_ptr_array_add (found, duty);
   g_ptr_array_sort (found, compare_due);
 
   return found;

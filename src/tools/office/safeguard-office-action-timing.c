@@ -44,7 +44,7 @@ safeguard_action_entries_new (const SafeguardYearRecords *records)
       = g_hash_table_new_full (safeguard_action_reference_hash, safeguard_action_reference_equal,
                                g_free, (GDestroyNotify)g_ptr_array_unref);
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, records->counted)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearStored, stored, records->counted)
     {
       const GPtrArray *events = safeguard_stored_get_events (stored->record);
 

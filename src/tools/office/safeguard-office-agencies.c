@@ -122,7 +122,7 @@ is_person (SafeguardOffice *self, const char *text)
 
   g_autoptr (GArray) words = safeguard_office_split (text);
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardToken, word, words)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardToken, word, words)
     if (!g_unichar_isupper (g_utf8_get_char (text + word->start)))
       return FALSE;
 
@@ -254,7 +254,7 @@ read_short_name (SafeguardOfficeLine *line, gpointer data)
 static const SafeguardOfficeColumn *
 find_contribution (const SafeguardOfficeLine *line, const char *field, guint year)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
     if (column->is_series && safeguard_office_find_year (column->heading) == year)
       return column;
 

@@ -30,7 +30,7 @@ measure (SafeguardOffice *self, const SafeguardOfficeTable *table, SafeguardBudg
 {
   Item item = {line};
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     {
       const char *text = safeguard_office_cell (line->row, column->index);
       double pounds;

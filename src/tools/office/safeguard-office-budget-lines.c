@@ -41,7 +41,7 @@ has_amount (const SafeguardOfficeTable *table, const SafeguardOfficeRow *row)
 {
   double pounds;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     if (get_amount (column, row, &pounds))
       return TRUE;
 
@@ -56,7 +56,7 @@ get_label (const SafeguardOfficeTable *table, const SafeguardOfficeRow *row, con
   double pounds;
 
   *outer = NULL;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     {
       const char *text = safeguard_office_cell (row, column->index);
 
@@ -157,7 +157,7 @@ sums_rows_below (const SafeguardOfficeTable *table, guint r)
 {
   guint n_matched = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     {
       double total, pounds, sum = 0;
       gboolean is_matched = FALSE;
@@ -193,7 +193,7 @@ sums_rows_below (const SafeguardOfficeTable *table, guint r)
 static gboolean
 mentions_in_kind (const SafeguardOfficeTable *table, const SafeguardOfficeRow *row)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     {
       const char *text = safeguard_office_cell (row, column->index);
 
@@ -219,8 +219,8 @@ is_difference_of_totals (const Reader *self, const SafeguardOfficeRow *row)
   if (last == NULL || !last->is_total || *self->section != '\0'
       || row != &g_array_index (self->table->rows, SafeguardOfficeRow, self->table->rows->len - 1))
     return FALSE;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardBudgetLine, line, self->lines)
-    SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, self->table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardBudgetLine, line, self->lines)
+    SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, self->table->columns)
       {
         double own, one, other;
 
@@ -274,7 +274,7 @@ is_gross_total (const Reader *self, const char *label)
 
   if (g_strcmp0 (safeguard_office_get_mapped (self->office, "money", breakdown), "both") == 0)
     return FALSE;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardBudgetLine, line, self->lines)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardBudgetLine, line, self->lines)
     if (!line->is_total && !line->is_balance
         && (line->side == SAFEGUARD_SIDE_SPENDING
             || (line->side == SAFEGUARD_SIDE_UNKNOWN && !line->may_be_spending
@@ -410,7 +410,7 @@ find_own_side (Reader *self, const SafeguardBudgetLine *line, gboolean follows_i
 
   if (safeguard_office_mentions ("paid-to", line->label))
     named = SAFEGUARD_SIDE_SPENDING;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, self->table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, self->table->columns)
     if (by_column == SAFEGUARD_SIDE_UNKNOWN && get_amount (column, line->row, &pounds))
       by_column = safeguard_office_find_side (column->heading);
   if (self->usual != SAFEGUARD_SIDE_UNKNOWN && !follows_income)
@@ -591,7 +591,7 @@ safeguard_office_list_budget_lines (SafeguardOffice *office, SafeguardOfficeTabl
 
   for (guint r = 0; r < table->rows->len; r++)
     read_row (&reader, r);
-  SAFEGUARD_OFFICE_FOREACH (SafeguardBudgetLine, line, reader.lines)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardBudgetLine, line, reader.lines)
     if (line->is_total || line->is_balance)
       follows_income = line->is_total
                        && (safeguard_office_find_side (line->label) == SAFEGUARD_SIDE_INCOME

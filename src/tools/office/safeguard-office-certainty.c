@@ -66,7 +66,7 @@ labels_rows (const SafeguardOfficeTable *table, const SafeguardOfficeColumn *col
     return FALSE;
   if (table->shape == SAFEGUARD_SHAPE_LIST)
     return *column->heading == '\0' && (gconstpointer)column == table->columns->data;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, other, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, other, table->columns)
     if (other != column && other->field == NULL && !other->is_series && other->look.count > 0
         && other->look.number < 0.5)
       return FALSE;
@@ -79,7 +79,7 @@ is_mostly_filled (const SafeguardOfficeTable *table, const SafeguardOfficeColumn
 {
   guint n_filled = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     n_filled += *safeguard_office_cell (row, column->index) != '\0' ? 1 : 0;
 
   return n_filled * 10 >= table->rows->len * 7;
@@ -102,7 +102,7 @@ have_same_values (const SafeguardOfficeTable *table,
                   const SafeguardOfficeColumn *one,
                   const SafeguardOfficeColumn *other)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     {
       const char *text = safeguard_office_cell (row, other->index);
 
@@ -130,7 +130,7 @@ safeguard_office_find_rival_column (SafeguardOffice *self,
   if (field == NULL || field->has_many || field->importance != SAFEGUARD_FIELD_DECIDES
       || (field->type != SAFEGUARD_FIELD_DAY && field->type != SAFEGUARD_FIELD_NUMBER))
     return NULL;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, other, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, other, table->columns)
     if (other->field == NULL && !other->is_mapped && !other->is_series
         && (field->type == SAFEGUARD_FIELD_DAY ? other->look.day : other->look.number) > 0.5
         && !is_superseded (other->heading) && !is_superseded (other->top)
@@ -253,7 +253,7 @@ safeguard_office_check_columns (SafeguardOffice *self, SafeguardOfficeTable *tab
 {
   guint n_known = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     {
       const char *doubt
           = column->field != NULL && !column->is_mapped ? find_doubt (self, table, column) : NULL;
@@ -317,7 +317,7 @@ safeguard_office_record_columns (SafeguardOffice *self, SafeguardOfficeTable *ta
   guint last_row
       = table->rows->len > 0 ? get_row (table, table->rows->len - 1)->number : table->row;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     {
       const SafeguardOfficeField *field = column->field;
       gboolean is_used = field != NULL || column->is_series;

@@ -67,7 +67,7 @@ read_clause (const char *clause, guint8 *meanings)
         && find_colour (g_array_index (tokens, SafeguardToken, tokens->len - 1).word)
                != SAFEGUARD_COLOUR_NONE;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardToken, token, tokens)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardToken, token, tokens)
     {
       SafeguardColour next = find_colour (token->word);
 
@@ -142,7 +142,7 @@ find_table_rows (SafeguardOffice *self, const SafeguardOfficeSheet *sheet)
       if (table->sheet != sheet || table->kind == NULL || table->columns->len < 3)
         continue;
       g_hash_table_insert (rows, GUINT_TO_POINTER (table->row), table);
-      SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+      SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
         g_hash_table_insert (rows, GUINT_TO_POINTER (row->number), table);
     }
 
@@ -155,7 +155,7 @@ find_first_free_column (const SafeguardOfficeTable *table)
 {
   guint end = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     if (end > 0 && column->index > end)
       break;
     else
@@ -174,7 +174,7 @@ read_sheet (SafeguardOffice *self,
       = is_key_sheet ? g_hash_table_new (NULL, NULL) : find_table_rows (self, sheet);
   guint key_ends = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, sheet->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, sheet->rows)
     {
       const SafeguardOfficeTable *table
           = g_hash_table_lookup (table_rows, GUINT_TO_POINTER (row->number));

@@ -26,7 +26,7 @@ find_look (const SafeguardOfficeTable *table, const SafeguardOfficeRow *row)
 {
   guint counts[N_LOOKS] = {0}, n_cells = 0, marked = 0, of_title = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     {
       SafeguardCellFormat format = safeguard_office_get_format (table->sheet, row, column->index);
       gboolean is_empty = *safeguard_office_cell (row, column->index) == '\0';
@@ -141,7 +141,7 @@ survey_colours (SafeguardOffice *self, const SafeguardOfficeTable *table)
   guint position = 0;
 
   g_ptr_array_add (self->widened, colours);
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     {
       Count *count = &counts[find_look (table, row)];
 

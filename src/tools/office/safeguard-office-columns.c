@@ -128,7 +128,7 @@ can_move (SafeguardOffice *self,
 static void
 place_known (SafeguardOffice *self, SafeguardOfficeTable *table)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     for (guint i = 0; i < table->kind->fields->len && can_move (self, table, column); i++)
       {
         const SafeguardOfficeField *field = table->kind->fields->pdata[i];
@@ -226,7 +226,7 @@ place_field (SafeguardOffice *self, SafeguardOfficeTable *table, const Safeguard
 
   if (safeguard_office_find_column (table, field->name) != NULL)
     return;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     {
       /* Plain numbers are references only at the left edge. */
       gboolean counts = field->type == SAFEGUARD_FIELD_CODE && column->look.number > 0.5
@@ -255,7 +255,7 @@ place_attending (SafeguardOffice *self, SafeguardOfficeTable *table)
   if (table->shape != SAFEGUARD_SHAPE_DAYS_ACROSS
       || safeguard_office_find_column (table, "agency") != NULL)
     return;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     if (!column->is_series && !column->is_mapped && column->look.count > 0
         && column->look.number < 0.5
         && !(safeguard_office_column_is (column, "group")
@@ -352,7 +352,7 @@ place_days (SafeguardOffice *self, SafeguardOfficeTable *table)
   g_autoptr (GArray) found = g_array_new (FALSE, FALSE, sizeof (Days));
   guint next = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     {
       Days days = missing->len > 0 && safeguard_office_is_unexplained (self, table, column, NULL)
                       ? survey_days (self, table, column)
@@ -362,7 +362,7 @@ place_days (SafeguardOffice *self, SafeguardOfficeTable *table)
         g_array_append_val (found, days);
     }
   g_array_sort (found, compare_days);
-  SAFEGUARD_OFFICE_FOREACH (Days, days, found)
+  SAFEGUARD_ARRAY_FOREACH (Days, days, found)
     {
       /* If actions have no due date column, a single unknown date column is the due date. */
       gboolean skips_start = found->len == 1 && safeguard_office_table_is (table, "actions")
@@ -388,7 +388,7 @@ place_deadline (SafeguardOffice *self, SafeguardOfficeTable *table)
   if (!safeguard_office_table_is (table, "actions") || finished == NULL || finished->is_mapped
       || safeguard_office_find_column (table, "due") != NULL)
     return;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     if (safeguard_office_is_day (table->sheet->held, safeguard_office_cell (row, finished->index))
         && safeguard_office_is_said_open (&(SafeguardOfficeLine){self, table, row}))
       {
@@ -431,7 +431,7 @@ safeguard_office_says_whether_closed (SafeguardOffice *self,
       || safeguard_office_match_column (self, table, column, end, NULL)
              == SAFEGUARD_HEADING_UNKNOWN)
     return FALSE;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     if (safeguard_office_says ("yes", safeguard_office_cell (row, column->index)))
       return TRUE;
 
@@ -447,7 +447,7 @@ place_statuses (SafeguardOffice *self, SafeguardOfficeTable *table)
   if (safeguard_office_table_is (table, "risks"))
     status = safeguard_office_find_field (table->kind, "notes");
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     if (status != NULL
         && ((is_free (table, column) && safeguard_office_says_whether_closed (self, table, column))
             || (safeguard_office_is_unexplained (self, table, column, status)

@@ -211,7 +211,7 @@ describe_copy (SafeguardOffice *self, Copy *copy, const GArray *rows)
     names[c] = hash_column (copy, &g_array_index (table->columns, SafeguardOfficeColumn, c));
   for (guint i = 0; i < rows->len; i++)
     add_facts (copy, rows, i, names);
-  SAFEGUARD_OFFICE_FOREACH (Fact, fact, copy->facts)
+  SAFEGUARD_ARRAY_FOREACH (Fact, fact, copy->facts)
     {
       count_up (copy->counts, &fact->id);
       count_up (copy->counts, &fact->content);
@@ -262,7 +262,7 @@ count_shared (const Copy *copy, const Copy *kept, gboolean by_content, gboolean 
   g_autoptr (GHashTable) used = g_hash_table_new (g_int64_hash, g_int64_equal);
   guint n = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (Fact, fact, copy->facts)
+  SAFEGUARD_ARRAY_FOREACH (Fact, fact, copy->facts)
     {
       guint64 *hash = by_content ? &fact->content : &fact->id;
       guint available = count (kept->counts, hash);
@@ -408,7 +408,7 @@ remove_struck_rows (SafeguardOffice *self, Copy *export, const Copy *book, const
   g_autofree gboolean *is_struck = g_new0 (gboolean, export->table->rows->len + 1);
   guint n_struck = 0, n_shared = count_shared (export, book, FALSE, NULL);
 
-  SAFEGUARD_OFFICE_FOREACH (Fact, fact, export->facts)
+  SAFEGUARD_ARRAY_FOREACH (Fact, fact, export->facts)
     {
       guint n = count_up (seen, &fact->id), n_live = count (book->counts, &fact->id);
 
@@ -432,7 +432,7 @@ apply_struck_rows (SafeguardOffice *self, const GArray *copies, const Copy *book
   if (!book->is_log || book->table->sheet->struck_rows->len == 0)
     return;
   describe_copy (self, &struck, book->table->sheet->struck_rows);
-  SAFEGUARD_OFFICE_FOREACH (Copy, export, copies)
+  SAFEGUARD_ARRAY_FOREACH (Copy, export, copies)
     if (export->is_log && export->table->sheet->formatting == NULL)
       remove_struck_rows (self, export, book, &struck);
   clear_copy (&struck);
@@ -482,12 +482,12 @@ safeguard_office_leave_out_copies (SafeguardOffice *self)
           g_array_append_vals (copies, &(Copy){self->tables->pdata[i]}, 1);
       if (copies->len < 2)
         continue;
-      SAFEGUARD_OFFICE_FOREACH (Copy, copy, copies)
+      SAFEGUARD_ARRAY_FOREACH (Copy, copy, copies)
         describe_copy (self, copy, copy->table->rows);
-      SAFEGUARD_OFFICE_FOREACH (Copy, copy, copies)
+      SAFEGUARD_ARRAY_FOREACH (Copy, copy, copies)
         apply_struck_rows (self, copies, copy);
       g_array_sort (copies, compare_copies);
-      SAFEGUARD_OFFICE_FOREACH (Copy, copy, copies)
+      SAFEGUARD_ARRAY_FOREACH (Copy, copy, copies)
         compare_with_kept (self, copies, copy);
     }
 }

@@ -123,7 +123,7 @@ remove_rows (SafeguardOfficeSheet *sheet,
 {
   guint n_kept = 0, n_removed = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, sheet->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, sheet->rows)
     if (is_removed (sheet, row))
       {
         n_removed += row->n_removed_above + 1;

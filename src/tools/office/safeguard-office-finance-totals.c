@@ -27,7 +27,7 @@ safeguard_finance_total_name (SafeguardFundPart part, guint year)
 SafeguardFinanceTotal *
 safeguard_finance_totals_find (const GArray *totals, SafeguardFundPart part, guint year)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardFinanceTotal, total, totals)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardFinanceTotal, total, totals)
     if (total->part == part && total->year == year)
       return total;
 

@@ -61,7 +61,7 @@ count_cells (const Work *self, guint i, const char **first)
 {
   guint n = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, self->table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, self->table->columns)
     if (*safeguard_office_cell (get_row (self, i), column->index) != '\0' && n++ == 0)
       *first = get_row (self, i)->cells[column->index];
 
@@ -89,7 +89,7 @@ is_struck_row (const Work *self, guint i)
   const char *first;
   guint n_struck = 0, n_plain = 0, n_needed = count_cells (self, i, &first) > 1 ? 2 : 1;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, self->table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, self->table->columns)
     {
       if (*safeguard_office_cell (row, column->index) == '\0')
         continue;
@@ -113,7 +113,7 @@ read_struck_cells (const Work *self, guint i)
 {
   SafeguardOfficeLine line = {self->office, self->table, get_row (self, i)};
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, self->table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, self->table->columns)
     {
       if (*safeguard_office_cell (line.row, column->index) == '\0'
           || !safeguard_office_get_format (self->table->sheet, line.row, column->index).is_struck)
@@ -174,7 +174,7 @@ safeguard_office_leave_out_struck_rows (SafeguardOffice *self, SafeguardOfficeSh
   g_autoptr (GArray) struck = g_array_new (FALSE, FALSE, sizeof (guint));
   guint next_range = 0, merged_to = 0, n_kept = 0, n_removed = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, sheet->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, sheet->rows)
     {
       for (; next_range < merged->len; next_range++)
         {
@@ -241,7 +241,7 @@ is_added_up (const Work *self, guint index, const char *text)
 
   if (!g_strv_contains (kinds, table->kind->name) || strpbrk (text, "0123456789") == NULL)
     return FALSE;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     if (column->index == index && column->field != NULL && !column->is_series
         && column->field->type != SAFEGUARD_FIELD_ANY)
       return column->field->type == SAFEGUARD_FIELD_NUMBER;
@@ -340,7 +340,7 @@ find_update_date (const Work *self, const SafeguardOfficeRow *row)
       = {sheet->month_first, self->office->records->year, .held = sheet->held};
   SafeguardDayNumber latest = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, self->table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, self->table->columns)
     if (safeguard_office_holds_notes (column) || safeguard_office_column_is (column, "raised"))
       {
         SafeguardDayNumber day = safeguard_office_find_day (
@@ -360,7 +360,7 @@ join_update (const Work *self, SafeguardOfficeRow *record, const SafeguardOffice
   SafeguardDayNumber date = find_update_date (self, update);
   gboolean is_later = date == 0 || date >= find_update_date (self, record);
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, self->table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, self->table->columns)
     {
       const char *before = safeguard_office_cell (record, column->index);
       const char *text = safeguard_office_cell (update, column->index);

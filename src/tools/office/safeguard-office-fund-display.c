@@ -19,7 +19,7 @@ has_amount (const SafeguardOfficeRow *row, const SafeguardOfficeColumn *column)
 static gboolean
 has_money (const SafeguardOfficeTable *table, const SafeguardOfficeRow *row)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     if ((safeguard_office_has_actuals (column) || safeguard_office_column_is (column, "budget")
          || safeguard_office_column_is (column, "invoiced"))
         && has_amount (row, column))
@@ -34,7 +34,7 @@ add_row (SafeguardYearQuestion *question, const SafeguardOfficeLine *line)
 {
   SafeguardFundParts parts = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
     if (safeguard_office_has_actuals (column) && has_amount (line->row, column))
       parts |= safeguard_office_column_is (column, "in")    ? SAFEGUARD_PARTS_RECEIVED
                : safeguard_office_column_is (column, "out") ? SAFEGUARD_PARTS_SPENT
@@ -57,7 +57,7 @@ safeguard_office_find_unit (const SafeguardOfficeTable *table, const SafeguardOf
   if (unit == SAFEGUARD_UNIT_POUNDS && labels != NULL)
     unit = safeguard_money_unit_read (labels->heading);
   /* A note among a budget's lines, such as "All figures in £000", has no amount. */
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     if (unit == SAFEGUARD_UNIT_POUNDS && labels != NULL
         && *safeguard_office_cell (row, column->index) == '\0' && !has_money (table, row))
       unit = safeguard_money_unit_read (safeguard_office_cell (row, labels->index));
@@ -126,7 +126,7 @@ safeguard_office_check_unit (SafeguardOffice *self,
   SafeguardMoneyUnit usual = safeguard_office_find_unit (table, column);
   gboolean is_asked[SAFEGUARD_UNIT_FOREIGN + 1] = {[SAFEGUARD_UNIT_POUNDS] = TRUE};
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     {
       SafeguardMoneyUnit unit = safeguard_office_find_cell_unit (table, row, column->index, usual);
 
@@ -153,7 +153,7 @@ remove_hidden_rows (SafeguardOffice *self, SafeguardOfficeTable *table, guint n_
       = safeguard_office_print (self, "%u hidden row%s", n_with_money, n_with_money > 1 ? "s" : "");
   guint n_kept = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     if (!safeguard_office_is_hidden (table, row) || !has_money (table, row))
       g_array_index (table->rows, SafeguardOfficeRow, n_kept++) = *row;
   g_array_set_size (table->rows, n_kept);
@@ -169,7 +169,7 @@ safeguard_office_check_hidden_rows (SafeguardOffice *self, SafeguardOfficeTable 
   SafeguardCellPlace at = safeguard_office_table_place (table, NULL);
   guint n = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     if (safeguard_office_is_hidden (table, row) && has_money (table, row) && n++ == 0)
       at.row = row->number;
   if (n == 0)
@@ -198,7 +198,7 @@ safeguard_office_check_hidden_rows (SafeguardOffice *self, SafeguardOfficeTable 
                                           "counted them. Do they belong to the fund?",
                                           answers);
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     if (safeguard_office_is_hidden (table, row) && has_money (table, row))
       add_row (question, &(SafeguardOfficeLine){self, table, row});
 }
@@ -220,14 +220,14 @@ is_unpaid_mark (const char *text, gboolean is_status)
 void
 safeguard_office_mark_unpaid_rows (SafeguardOfficeTable *table)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     row->is_unpaid = is_unpaid_mark (row->section, FALSE);
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     {
       gboolean is_status = safeguard_office_column_is (column, "kind")
                            || safeguard_office_mentions ("status-heading", column->heading);
 
-      SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+      SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
         row->is_unpaid |= is_unpaid_mark (safeguard_office_cell (row, column->index), is_status);
     }
 }
@@ -260,7 +260,7 @@ safeguard_office_check_unpaid_rows (SafeguardOffice *self, SafeguardOfficeTable 
 
   if (g_strcmp0 (answer, "read") == 0)
     return;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     {
       SafeguardCellPlace at = {table->sheet->file, table->sheet->sheet, row->number};
 

@@ -207,13 +207,13 @@ safeguard_office_remove_overlaps (SafeguardOffice *self, const GArray *sources)
   guint n_kept = 0;
 
   g_array_set_clear_func (shares, clear_share);
-  SAFEGUARD_OFFICE_FOREACH (SafeguardFundSource, source, sources)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardFundSource, source, sources)
     add_shares (self, source, shares);
-  SAFEGUARD_OFFICE_FOREACH (Share, second, shares)
-    SAFEGUARD_OFFICE_FOREACH (Share, first, shares)
+  SAFEGUARD_ARRAY_FOREACH (Share, second, shares)
+    SAFEGUARD_ARRAY_FOREACH (Share, first, shares)
       if (first < second && may_overlap (first, second))
         settle (self, first, second);
-  SAFEGUARD_OFFICE_FOREACH (Share, share, shares)
+  SAFEGUARD_ARRAY_FOREACH (Share, share, shares)
     for (guint i = 0; share->is_removed && i < share->positions->len; i++)
       is_removed[g_array_index (share->positions, guint, i)] = TRUE;
   for (guint i = 0; i < entries->len; i++)

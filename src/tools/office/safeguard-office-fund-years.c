@@ -16,7 +16,7 @@ has_years (const SafeguardOfficeTable *table, const SafeguardOfficeColumn *colum
 
   if (!safeguard_office_says ("year-heading", column->heading))
     return FALSE;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     {
       const char *text = safeguard_office_cell (row, column->index);
 
@@ -67,7 +67,7 @@ keep_year (SafeguardOffice *self,
   const char *year = NULL;
   guint n_kept = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     {
       year = name_year (self, row, column, year);
       if (year == NULL || year == wanted || !is_undated (table, row)
@@ -118,10 +118,10 @@ safeguard_office_check_fund_years (SafeguardOffice *self, SafeguardOfficeTable *
   const char *year = NULL;
   gboolean has_undated = FALSE;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, one, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, one, table->columns)
     if (column == NULL && has_years (table, one))
       column = one;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     {
       year = name_year (self, row, column, year);
       if (year == NULL || row->n_cells < 2)

@@ -10,7 +10,7 @@
 SafeguardYearGroup *
 safeguard_office_get_group_record (SafeguardOffice *self, const char *name)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearGroup, group, self->records->groups)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearGroup, group, self->records->groups)
     if (group->name == name)
       return group;
 
@@ -82,7 +82,7 @@ search (SafeguardOffice *self, const char *key, gboolean is_title)
   const char *inside = NULL, *shortened = NULL;
   guint n_shortened = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearGroup, group, self->records->groups)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearGroup, group, self->records->groups)
     {
       const char *own = safeguard_office_key (self, group->name);
       g_autofree char *sought = g_strconcat (" ", own, " ", NULL);
@@ -262,10 +262,10 @@ mention_all (SafeguardOffice *self,
   for (guint i = 0; column == NULL && (name = safeguard_office_table_name (table, i)) != NULL; i++)
     mention_title (self, mentions, seen, name, at);
   if (table->shape == SAFEGUARD_SHAPE_DAYS_ACROSS)
-    SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, each, table->columns)
+    SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, each, table->columns)
       if (!safeguard_office_is_usual_heading (name = each->is_series ? each->top : each->heading))
         mention_title (self, mentions, seen, name, at);
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     if (column != NULL)
       mention (self, mentions, seen, safeguard_office_cell (row, column->index), at);
     else if (row->section != section)
@@ -303,7 +303,7 @@ safeguard_office_read_groups (SafeguardOffice *self)
     mention_all (self, self->tables->pdata[i], mentions, seen);
   g_array_sort (mentions, compare_mentions);
   for (guint round = 0; round < 2; round++)
-    SAFEGUARD_OFFICE_FOREACH (Mention, one, mentions)
+    SAFEGUARD_ARRAY_FOREACH (Mention, one, mentions)
       if (self->refusal == NULL && (round == 1 || !has_filler (one->text))
           && find_group (self, one->text, FALSE) == NULL)
         add_group (self, one->text, one->at);
@@ -317,7 +317,7 @@ safeguard_office_find_group_of (SafeguardOffice *self, SafeguardOfficeTable *tab
   /* The heading above the agencies in an attendance list. */
   if (table->shape == SAFEGUARD_SHAPE_DAYS_ACROSS
       && safeguard_office_table_is (table, "attendance"))
-    SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+    SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
       if (table->group == NULL && !column->is_series
           && !safeguard_office_is_usual_heading (column->heading))
         table->group = safeguard_office_find_group (self, column->heading);
@@ -432,7 +432,7 @@ find_limits (SafeguardOffice *self)
 
       general = MAX (general, its);
     }
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearGroup, group, self->records->groups)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearGroup, group, self->records->groups)
     if (group->limit == SAFEGUARD_NOT_COUNTED)
       group->limit = general;
 }
@@ -450,7 +450,7 @@ rank_group (const SafeguardYearGroup *group)
 static gboolean
 may_have_agenda (const SafeguardYearRecords *records)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, records->meetings)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearMeeting, meeting, records->meetings)
     if (meeting->seats->len == 0)
       return TRUE;
 
@@ -462,7 +462,7 @@ ask_first (SafeguardOffice *self)
 {
   g_autoptr (GPtrArray) answers = g_ptr_array_new ();
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearGroup, group, self->records->groups)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearGroup, group, self->records->groups)
     {
       safeguard_office_add_answer (self, answers, group->name, "first group = %s", group->name);
     }
@@ -484,7 +484,7 @@ safeguard_office_finish_groups (SafeguardOffice *self)
 
   if (first == NULL && !self->has_list_of_groups)
     {
-      SAFEGUARD_OFFICE_FOREACH (SafeguardYearGroup, group, groups)
+      SAFEGUARD_ARRAY_FOREACH (SafeguardYearGroup, group, groups)
         if (first == NULL || rank_group (group) > rank_group (first))
           {
             first = group;

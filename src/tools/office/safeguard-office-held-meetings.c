@@ -9,7 +9,7 @@
 static gboolean
 was_attended (const SafeguardYearMeeting *meeting)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearSeat, seat, meeting->seats)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearSeat, seat, meeting->seats)
     if (seat->presence == SAFEGUARD_YEAR_PRESENCE_CAME
         || seat->presence == SAFEGUARD_YEAR_PRESENCE_DEPUTY)
       return TRUE;
@@ -22,11 +22,11 @@ safeguard_office_pass_on_meetings (SafeguardOffice *self, const GArray *loaded)
 {
   g_autoptr (GArray) held = g_array_new (FALSE, FALSE, sizeof (SafeguardHeldMeeting));
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, self->records->meetings)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearMeeting, meeting, self->records->meetings)
     if (meeting->record == NULL && meeting->group != NULL && !meeting->is_cancelled
         && meeting->day > SAFEGUARD_SOME_DAY && was_attended (meeting))
       g_array_append_vals (held, &(SafeguardHeldMeeting){meeting->group, meeting->day}, 1);
-  SAFEGUARD_OFFICE_FOREACH (SafeguardLoadedRecord, one, loaded)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardLoadedRecord, one, loaded)
     {
       g_autoptr (GError) error = NULL;
 

@@ -329,7 +329,7 @@ safeguard_office_remove_empty_rows (SafeguardOfficeSheet *sheet)
 {
   guint n_kept = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, sheet->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, sheet->rows)
     {
       guint n = row->n_cells;
 
@@ -385,7 +385,7 @@ take_key (SafeguardOffice *self, SafeguardOfficeSheet *sheet)
 static gboolean
 has_dates (const SafeguardOfficeSheet *sheet)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, sheet->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, sheet->rows)
     for (guint c = 0; c < row->n_cells; c++)
       if (safeguard_office_is_day (sheet->held, row->cells[c]))
         return TRUE;

@@ -342,7 +342,7 @@ mark_series (SafeguardOfficeTable *table,
 {
   guint n = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     {
       column->is_series = heads (table->sheet, column);
       n += column->is_series ? 1 : 0;
@@ -360,7 +360,7 @@ find_series (SafeguardOffice *self, SafeguardOfficeTable *table, const GPtrArray
   gboolean has_days = FALSE;
 
   mark_series (table, heads_a_meeting);
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     {
       n_filled += column->is_series && column->look.count > 0 ? 1 : 0;
       n_marked += column->is_series && has_marks (column) ? 1 : 0;
@@ -383,7 +383,7 @@ find_series (SafeguardOffice *self, SafeguardOfficeTable *table, const GPtrArray
   if (has_days && n_agencies >= 2 && n_agencies * 2 >= n_columns - 1)
     {
       /* An agency counts even if it has not attended yet. */
-      SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+      SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
         column->is_series |= *column->heading != '\0' && column->look.mark > 0.3
                              && !safeguard_office_is_usual_heading (column->heading)
                              && !safeguard_office_says ("total", column->heading);
@@ -403,7 +403,7 @@ find_series (SafeguardOffice *self, SafeguardOfficeTable *table, const GPtrArray
   /* The responses to a form: who answers, for which quarter, and a column for each question. */
   gboolean has_period = FALSE;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     has_period |= column->look.day > 0.8
                   && safeguard_office_fits (self, column->heading)[period->index] >= 50;
 
@@ -437,7 +437,7 @@ safeguard_office_recognise (SafeguardOffice *self,
   g_autoptr (GArray) trials = g_array_new (FALSE, FALSE, sizeof (Trial));
 
   g_array_set_clear_func (trials, clear_trial);
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     look_at (self, table->sheet, column, sample);
 
   const char *series_of = find_series (self, table, sample);

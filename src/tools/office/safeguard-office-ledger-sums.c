@@ -36,7 +36,7 @@ find_label (const SafeguardOfficeTable *table,
   const char *found = "";
 
   *label = SAFEGUARD_LABEL_ORDINARY;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     {
       const char *text = safeguard_office_cell (row, column->index);
       gboolean is_note = column->field == NULL || safeguard_office_column_is (column, "other");
@@ -96,7 +96,7 @@ read_ledger (SafeguardOffice *office,
          .held = table->sheet->held};
   SafeguardDayNumber top = 0, bottom = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, from, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, from, table->rows)
     {
       SafeguardMoneyRow row
           = describe_row (&(SafeguardOfficeLine){office, table, from, days}, describe, data);
@@ -123,7 +123,7 @@ may_have_totals (const SafeguardOfficeTable *table)
 {
   const SafeguardOfficeColumn *dates = safeguard_office_find_column (table, "day");
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     {
       SafeguardMoneyLabel label;
 
@@ -184,7 +184,7 @@ doubt_only_total (SafeguardOffice *office, const Ledger *self)
   SafeguardMoneyRow *rows = &g_array_index (self->rows, SafeguardMoneyRow, 0), *total = NULL;
   guint n_totals = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardMoneyRow, row, self->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardMoneyRow, row, self->rows)
     if (row->role == SAFEGUARD_ROW_TOTAL && row->is_equal && n_totals++ == 0)
       total = row;
   if (n_totals == 1 && total->day != 0 && total->label == SAFEGUARD_LABEL_NAMED_TOTAL
@@ -365,9 +365,9 @@ safeguard_office_remove_balances (SafeguardOffice *self,
         g_array_append_val (ledgers, ledger);
       }
   g_array_sort (ledgers, compare_ledgers);
-  SAFEGUARD_OFFICE_FOREACH (Ledger, ledger, ledgers)
+  SAFEGUARD_ARRAY_FOREACH (Ledger, ledger, ledgers)
     list_oldest_first (ledger, rows);
   safeguard_money_rows_find_balances ((SafeguardMoneyRow **)rows->pdata, rows->len);
-  SAFEGUARD_OFFICE_FOREACH (Ledger, ledger, ledgers)
+  SAFEGUARD_ARRAY_FOREACH (Ledger, ledger, ledgers)
     apply_roles (self, ledger);
 }

@@ -55,7 +55,7 @@ safeguard_office_name_table (SafeguardOffice *self, const SafeguardOfficeTable *
   g_autoptr (GPtrArray) keys = g_ptr_array_new ();
 
   /* The table gains a column each quarter. */
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     if (*safeguard_office_key (self, column->heading) != '\0'
         && !safeguard_office_is_day (table->sheet->held, column->heading))
       g_ptr_array_add (keys, (gpointer)safeguard_office_key (self, column->heading));
@@ -103,7 +103,7 @@ has_twin (SafeguardOffice *self,
 {
   const char *key = safeguard_office_key (self, column->heading);
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, other, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, other, table->columns)
     if (other != column && safeguard_office_key (self, other->heading) == key)
       return TRUE;
 
@@ -138,7 +138,7 @@ is_read_otherwise (SafeguardOffice *self,
 
       if (other == table || other->kind != table->kind)
         continue;
-      SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, same, other->columns)
+      SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, same, other->columns)
         if ((same->field != column->field || same->doubt == NULL)
             && safeguard_office_key (self, same->heading) == key)
           return TRUE;

@@ -97,11 +97,11 @@ safeguard_office_survey_marks (SafeguardOffice *self, const SafeguardOfficeTable
   marks->usual = g_hash_table_new (g_str_hash, g_str_equal);
   marks->is_one_group = table->shape != SAFEGUARD_SHAPE_LIST
                         && safeguard_office_find_column (table, "group") == NULL;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     {
       marks->is_one_group &= safeguard_office_find_group (self, row->section) == NULL
                              || safeguard_office_find_group (self, row->section) == table->group;
-      SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+      SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
         {
           const char *text = safeguard_office_cell (row, column->index);
 
@@ -226,7 +226,7 @@ count_marks (const SafeguardOfficeLine *line,
   counts[0] = counts[1] = 0;
   if (is_of_agency == (table->shape == SAFEGUARD_SHAPE_DAYS_ACROSS))
     {
-      SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, other, table->columns)
+      SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, other, table->columns)
         if (other->is_series)
           counts[other > column] += GPOINTER_TO_INT (g_hash_table_lookup (
                                         usual, safeguard_office_cell (line->row, other->index)))

@@ -168,7 +168,7 @@ add_table (const Index *self, SafeguardOfficeTable *table)
 {
   guint n_kept = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     {
       Entry entry = describe (self->office, table, row);
       const Entry *same = table->sheet->minutes != NULL ? find_same (self, &entry) : NULL;

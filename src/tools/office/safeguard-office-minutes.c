@@ -100,7 +100,7 @@ safeguard_office_add_minutes (SafeguardOffice *self, const char *name, Safeguard
 static gboolean
 has_action_heading (const SafeguardOfficeTable *table)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     if (names_actions (column->heading))
       return TRUE;
 
@@ -111,11 +111,11 @@ has_action_heading (const SafeguardOfficeTable *table)
 static gboolean
 is_agenda (const SafeguardOfficeTable *table)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     {
       guint n = 0, n_purposes = 0;
 
-      SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+      SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
         {
           const char *text
               = names_actions (column->heading) ? safeguard_office_cell (row, column->index) : "";
@@ -151,7 +151,7 @@ drop_discussion (SafeguardOffice *self, SafeguardOfficeTable *table)
   gboolean title_is_action = names_actions (safeguard_office_find_column (table, "title")->heading);
   guint n_kept = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     {
       SafeguardOfficeLine line = {self, table, row};
       const char *title = safeguard_office_get (&line, "title");
@@ -246,7 +246,7 @@ find_group_name (SafeguardOffice *self, const char *line)
   g_autoptr (GArray) tokens = safeguard_office_split (line);
   const SafeguardToken *first = NULL, *last = NULL;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardToken, token, tokens)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardToken, token, tokens)
     {
       gboolean is_filler = token->digits > 0 || safeguard_office_match ("filler", token) > 0;
 

@@ -73,12 +73,12 @@ safeguard_office_excuse_new_members (SafeguardOffice *self)
   g_autoptr (GPtrArray) partnerships = g_ptr_array_new_with_free_func (g_object_unref);
   g_autoptr (GHashTable) joined = g_hash_table_new (g_str_hash, g_str_equal);
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, self->records->counted)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearStored, stored, self->records->counted)
     if (self->records->meetings->len > 0
         && g_str_equal (safeguard_area_record_get_kind (stored->record), "partnership"))
       add_partnership (stored->record, partnerships);
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, self->records->meetings)
-    SAFEGUARD_OFFICE_FOREACH (SafeguardYearSeat, seat, meeting->seats)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearMeeting, meeting, self->records->meetings)
+    SAFEGUARD_ARRAY_FOREACH (SafeguardYearSeat, seat, meeting->seats)
       {
         if (seat->actor != NULL && !g_hash_table_contains (joined, seat->agency))
           g_hash_table_insert (joined, (char *)seat->agency,
@@ -88,7 +88,7 @@ safeguard_office_excuse_new_members (SafeguardOffice *self)
             && is_before_joining (joined, meeting, seat))
           g_hash_table_insert (joined, (char *)seat->agency, NULL);
       }
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, self->records->meetings)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearMeeting, meeting, self->records->meetings)
     for (guint i = meeting->seats->len; i-- > 0;)
       if (is_before_joining (joined, meeting,
                              &g_array_index (meeting->seats, SafeguardYearSeat, i)))

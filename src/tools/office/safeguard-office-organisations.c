@@ -85,7 +85,7 @@ find_member (SafeguardOffice *self, const SafeguardActors *actors, const Safegua
   if (state->members == NULL)
     {
       state->members = safeguard_roster_new ();
-      SAFEGUARD_OFFICE_FOREACH (SafeguardYearAgency, agency, self->records->agencies)
+      SAFEGUARD_ARRAY_FOREACH (SafeguardYearAgency, agency, self->records->agencies)
         add_member (state, actors, agency->name);
       for (guint i = 0; i < state->joined->len; i++)
         add_member (state, actors, state->joined->pdata[i]);

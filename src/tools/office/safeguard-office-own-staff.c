@@ -62,12 +62,12 @@ safeguard_office_leave_out_staff (SafeguardOffice *self)
 {
   g_autoptr (GHashTable) known = g_hash_table_new (g_str_hash, g_str_equal);
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, self->records->meetings)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearMeeting, meeting, self->records->meetings)
     {
       guint n_kept = 0;
 
       meeting->independent_seats = g_array_new (FALSE, FALSE, sizeof (SafeguardYearSeat));
-      SAFEGUARD_OFFICE_FOREACH (SafeguardYearSeat, seat, meeting->seats)
+      SAFEGUARD_ARRAY_FOREACH (SafeguardYearSeat, seat, meeting->seats)
         {
           Capacity capacity = find_capacity (self, seat, known);
 

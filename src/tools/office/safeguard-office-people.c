@@ -19,7 +19,7 @@ looks_like_person (const char *text)
     return FALSE;
   if (safeguard_office_begins ("personal-title", text))
     return TRUE;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardToken, token, tokens)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardToken, token, tokens)
     if (!g_unichar_isupper (g_utf8_get_char (text + token->start))
         || safeguard_office_match ("organisation-word", token) > 0
         || safeguard_office_match ("partner-word", token) > 0
@@ -94,7 +94,7 @@ find_agency_in_role (SafeguardOffice *self, const char *role)
 static gboolean
 has_roles_but_no_agencies (const SafeguardOfficeTable *table, const SafeguardOfficeColumn *column)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     if (safeguard_office_mentions ("partner-word", safeguard_office_cell (row, column->index)))
       return FALSE;
 
@@ -108,7 +108,7 @@ replace_people (SafeguardOffice *self, SafeguardOfficeTable *table, SafeguardOff
   guint n_unknown = 0;
 
   set_field (table, column, "agency");
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     {
       const char *text = safeguard_office_cell (row, column->index);
       const char *agency = remove_person (self, text);
@@ -147,7 +147,7 @@ check_groups (SafeguardOffice *self, SafeguardOfficeTable *table)
 
   if (column == NULL || column->is_mapped || table->shape != SAFEGUARD_SHAPE_DAYS_ACROSS)
     return;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     if (*safeguard_office_cell (row, column->index) != '\0'
         && g_hash_table_add (seen, (gpointer)row->cells[column->index]))
       n_groups += safeguard_office_mentions ("group-word", row->cells[column->index]) ? 1 : 0;
@@ -168,12 +168,12 @@ replace_people_across (SafeguardOffice *self, SafeguardOfficeTable *table)
 {
   guint n = 0, n_people = 0, n_unknown = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     {
       n += column->is_series ? 1 : 0;
       n_people += column->is_series && remove_person (self, column->heading) != column->heading;
     }
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     if (column->is_series && n_people * 3 > n * 2)
       {
         column->heading = remove_person (self, column->heading);
@@ -218,7 +218,7 @@ replace_people_in_lists (SafeguardOffice *self, SafeguardOfficeTable *table)
     {
       if (replaces && n_people * 3 <= n_agencies * 2)
         return;
-      SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+      SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
         for (guint r = 0; column->field != NULL && g_strv_contains (fields, column->field->name)
                           && r < (replaces ? table->rows->len : MIN (table->rows->len, 200));
              r++)
@@ -243,7 +243,7 @@ name_independent_members (SafeguardOffice *self,
                           SafeguardOfficeTable *table,
                           const SafeguardOfficeColumn *agency)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     if (agency->index < row->n_cells && *row->cells[agency->index] == '\0'
         && safeguard_office_is_independent_post (
             safeguard_office_get (&(SafeguardOfficeLine){self, table, row}, "role")))
@@ -266,7 +266,7 @@ safeguard_office_find_people (SafeguardOffice *self, SafeguardOfficeTable *table
   SafeguardOfficeColumn *person = safeguard_office_find_column (table, "person");
 
   /* The first column of a register may have no heading, or the name of the group. */
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     if (person == NULL && table->shape == SAFEGUARD_SHAPE_DAYS_ACROSS && column->field == NULL
         && !column->is_series && !column->is_mapped && lists_people (self, table, column))
       set_field (table, person = column, "person");
@@ -287,10 +287,10 @@ safeguard_office_find_people (SafeguardOffice *self, SafeguardOfficeTable *table
       return;
     }
   /* Beside a person, "Representing" is their agency, and not a list of deputies. */
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     if ((column->field == NULL || strcmp (column->field->name, "deputy") == 0) && !column->is_series
         && !column->is_mapped)
-      SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+      SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
         if (safeguard_office_mentions ("partner-word", safeguard_office_cell (row, column->index)))
           {
             set_field (table, column, "agency");

@@ -12,7 +12,7 @@ safeguard_year_records_list_priorities (const SafeguardYearRecords *self, Safegu
   GArray *priorities = g_array_new (FALSE, FALSE, sizeof (SafeguardYearPriority));
   g_autoptr (GHashTable) seen = safeguard_name_table_new (SAFEGUARD_NAME_OF_AGENCY, NULL, NULL);
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, self->counted)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearStored, stored, self->counted)
     {
       SafeguardTable *table = stored->result != NULL
                                   ? safeguard_result_find_table (stored->result, "priorities")
@@ -48,7 +48,7 @@ report_unknown (SafeguardYearRecords *self,
                    "action, or record the priority",
                    action->ref != NULL ? "action " : "an action",
                    action->ref != NULL ? action->ref : "");
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearPriority, priority, priorities)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearPriority, priority, priorities)
     if (safeguard_nearly_spelt (action->priority, priority->name))
       {
         g_string_append_printf (text, ". The nearest is '%s'", priority->name);
@@ -67,13 +67,13 @@ safeguard_year_records_match_priorities (SafeguardYearRecords *self)
   g_autoptr (GArray) priorities = safeguard_year_records_list_priorities (self, 0);
   g_autoptr (GHashTable) names = safeguard_name_table_new (SAFEGUARD_NAME_OF_AGENCY, NULL, NULL);
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearPriority, priority, priorities)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearPriority, priority, priorities)
     g_hash_table_add (names, (gpointer)priority->name);
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearAction, action, self->actions)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearAction, action, self->actions)
     if (priorities->len > 0 && action->priority != NULL
         && !g_hash_table_contains (names, action->priority))
       report_unknown (self, action, priorities);
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearAction, action, self->actions)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearAction, action, self->actions)
     {
       if (action->priority == NULL)
         continue;

@@ -75,7 +75,7 @@ safeguard_office_is_certainly_closed (SafeguardOffice *self,
                                       const SafeguardOfficeTable *table,
                                       const SafeguardOfficeRow *row)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     if (column->doubt == NULL && (is_notes (column) || is_closing_date (column))
         && closes (self, table, row, column))
       return TRUE;
@@ -91,7 +91,7 @@ count_closed (SafeguardOffice *self,
 {
   guint n = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     n += closes (self, table, row, column)
          && !safeguard_office_is_certainly_closed (self, table, row);
 
@@ -106,7 +106,7 @@ count_filled (SafeguardOffice *self,
 {
   guint n = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     n += *safeguard_office_cell (row, column->index) != '\0'
          && !(only_open && safeguard_office_is_certainly_closed (self, table, row));
 
@@ -248,7 +248,7 @@ ask_about_guess (SafeguardOffice *self,
 static gboolean
 has_stages (const SafeguardOfficeTable *table, const SafeguardOfficeColumn *column)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     {
       const char *text = safeguard_office_cell (row, column->index);
       gsize n_letters = strcspn (text, "0123456789");
@@ -312,7 +312,7 @@ find_displaced_field (SafeguardOffice *self,
                       const SafeguardOfficeTable *table,
                       const SafeguardOfficeColumn *column)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, other, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, other, table->columns)
     if (other->is_mapped && !safeguard_office_is_mapped_here (self, table, other)
         && safeguard_office_find_rival_column (self, table, other) == column)
       return other->field;
@@ -362,7 +362,7 @@ safeguard_office_ask_columns (SafeguardOffice *self, SafeguardOfficeTable *table
   /* Its columns mean nothing until the table's type is confirmed. */
   if (table->is_guessed)
     return;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     {
       if (column->is_mapped || column->is_series)
         continue;
@@ -383,7 +383,7 @@ list_headings (SafeguardOffice *self, const SafeguardOfficeTable *table)
   const guint max_headings = 6;
   g_autoptr (GPtrArray) headings = g_ptr_array_new ();
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     if (column->heading != NULL && *column->heading != '\0' && headings->len < max_headings)
       g_ptr_array_add (headings, (gpointer)safeguard_office_keep (self, column->heading));
 

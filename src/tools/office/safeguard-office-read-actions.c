@@ -65,7 +65,7 @@ read_source (SafeguardOfficeLine *line, GHashTable *origins, SafeguardYearAction
   SafeguardOffice *self = line->office;
   SafeguardDayNumber day = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
     {
       const char *text = safeguard_office_cell (line->row, column->index);
 
@@ -224,7 +224,7 @@ report_missing (SafeguardOffice *self)
   const GArray *actions = self->records->actions;
   gboolean is_recorded[G_N_ELEMENTS (what)] = {FALSE};
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearAction, action, actions)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearAction, action, actions)
     {
       is_recorded[0] |= action->owners[0] != NULL;
       is_recorded[1] |= action->due != 0;
@@ -247,14 +247,14 @@ safeguard_office_read_actions (SafeguardOffice *self)
 {
   g_autoptr (GHashTable) origins = g_hash_table_new_full (NULL, NULL, NULL, g_free);
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearAudit, audit, self->records->audits)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearAudit, audit, self->records->audits)
     {
       add_origin (self, origins, audit->ref, "Audit",
                   audit->reported > SAFEGUARD_SOME_DAY ? audit->reported : 0);
       add_origin (self, origins, audit->theme, "Audit",
                   audit->reported > SAFEGUARD_SOME_DAY ? audit->reported : 0);
     }
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearIncident, incident, self->records->incidents)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearIncident, incident, self->records->incidents)
     add_origin (self, origins, incident->ref, "Review",
                 incident->rapid_review > SAFEGUARD_SOME_DAY ? incident->rapid_review : 0);
   safeguard_office_each (self, "actions", read_action, origins);

@@ -63,7 +63,7 @@ get_pence (const Amounts *amounts, const SafeguardBudgetLine *line, gint64 *penc
 static gboolean
 has_actuals_for (const SafeguardOfficeTable *table, guint year)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     if (safeguard_office_find_year (column->heading) == year
         && safeguard_office_mentions ("actual", column->heading))
       return TRUE;
@@ -81,14 +81,14 @@ find_table_year (SafeguardOffice *office, const SafeguardOfficeTable *table)
 
   for (guint i = 0; year == 0 && (name = safeguard_office_table_name (table, i)) != NULL; i++)
     year = safeguard_office_find_year (name);
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     {
       latest = MAX (latest, safeguard_office_find_year (column->heading));
       if (budgeted == 0 && safeguard_office_column_is (column, "budget"))
         budgeted = safeguard_office_find_year (column->heading);
     }
   /* Beside a plain "Actual", "2024/25 actual" is last year's. */
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     if (year == 0 && budgeted == 0 && latest != 0 && latest != office->records->year
         && safeguard_office_column_is (column, "amount")
         && (safeguard_office_mentions ("actual", column->heading)
@@ -190,21 +190,21 @@ choose_actuals (Reader *self)
 {
   gboolean has_income = FALSE, has_spending = FALSE;
 
-  SAFEGUARD_OFFICE_FOREACH (Amounts, one, self->actuals)
+  SAFEGUARD_ARRAY_FOREACH (Amounts, one, self->actuals)
     {
       has_income |= one->side == SAFEGUARD_SIDE_INCOME;
       has_spending |= one->side == SAFEGUARD_SIDE_SPENDING;
     }
-  SAFEGUARD_OFFICE_FOREACH (Amounts, one, self->actuals)
+  SAFEGUARD_ARRAY_FOREACH (Amounts, one, self->actuals)
     if (!has_income || !has_spending)
       one->side = SAFEGUARD_SIDE_UNKNOWN;
     else if (one->side == SAFEGUARD_SIDE_UNKNOWN)
       one->is_used = FALSE;
-  SAFEGUARD_OFFICE_FOREACH (Amounts, one, self->actuals)
+  SAFEGUARD_ARRAY_FOREACH (Amounts, one, self->actuals)
     {
       guint n_periods = 0;
 
-      SAFEGUARD_OFFICE_FOREACH (Amounts, other, self->actuals)
+      SAFEGUARD_ARRAY_FOREACH (Amounts, other, self->actuals)
         n_periods += covers_same (one, other) && other->start != 0 && !other->is_cumulative;
       /* "Actual to 30 September" by itself is the year so far. */
       if (one->is_cumulative && n_periods >= 2)
@@ -212,8 +212,8 @@ choose_actuals (Reader *self)
       if (one->start == 0 && n_periods >= 2)
         one->is_used = FALSE;
     }
-  SAFEGUARD_OFFICE_FOREACH (Amounts, one, self->actuals)
-    SAFEGUARD_OFFICE_FOREACH (Amounts, other, self->actuals)
+  SAFEGUARD_ARRAY_FOREACH (Amounts, one, self->actuals)
+    SAFEGUARD_ARRAY_FOREACH (Amounts, other, self->actuals)
       {
         gboolean is_whole = one->start == 0 || one->is_cumulative;
         gboolean is_series = one->is_cumulative && other->is_cumulative && one->start != 0
@@ -237,7 +237,7 @@ list_amount_due (Reader *self)
   static const char *const fields[] = {"invoiced", "budget", "amount"};
 
   for (guint i = 0; i < G_N_ELEMENTS (fields); i++)
-    SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, self->table->columns)
+    SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, self->table->columns)
       if (self->actuals->len == 0 && safeguard_office_column_is (column, fields[i]))
         {
           Amounts amounts = describe (self, column);
@@ -256,7 +256,7 @@ list_actuals (Reader *self)
       list_amount_due (self);
       return;
     }
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, self->table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, self->table->columns)
     {
       if (safeguard_office_column_is (column, "amount"))
         check_plain_amount (self, column);
@@ -293,8 +293,8 @@ find_sign (const Reader *self, const Amounts *amounts, SafeguardBudgetSide side)
   gint64 sum = 0, pence;
 
   /* One month may have only a refund, so all the columns decide together. */
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, self->table->columns)
-    SAFEGUARD_OFFICE_FOREACH (SafeguardBudgetLine, line, self->lines)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, self->table->columns)
+    SAFEGUARD_ARRAY_FOREACH (SafeguardBudgetLine, line, self->lines)
       if (column->field == amounts->column->field && is_payment (line)
           && get_side (amounts, line) == side
           && get_pence (&(Amounts){column, .table = amounts->table, .unit = amounts->unit}, line,
@@ -344,7 +344,7 @@ find_previous (const Reader *self, const Amounts *amounts, const SafeguardBudget
   const Amounts *previous = NULL;
   gint64 pence;
 
-  SAFEGUARD_OFFICE_FOREACH (Amounts, other, self->actuals)
+  SAFEGUARD_ARRAY_FOREACH (Amounts, other, self->actuals)
     if (amounts->is_cumulative && other->is_used && covers_same (amounts, other)
         && other->start < amounts->start && (previous == NULL || other->start > previous->start)
         && get_pence (other, line, &pence))
@@ -395,7 +395,7 @@ read_opening_balance (Reader *self, const Amounts *amounts, int income_sign)
   if (has_opening_balance (self, amounts->year))
     return;
   for (int from_reserves = FALSE; from_reserves <= TRUE && last == 0; from_reserves++)
-    SAFEGUARD_OFFICE_FOREACH (SafeguardBudgetLine, line, self->lines)
+    SAFEGUARD_ARRAY_FOREACH (SafeguardBudgetLine, line, self->lines)
       if ((from_reserves ? line->is_from_reserves : line->is_brought_forward)
           && (get_pence (amounts, line, &pence)
               || (!from_reserves && amounts->year == self->year && self->actuals->len == 1
@@ -440,7 +440,7 @@ read_actuals (Reader *self, const Amounts *amounts)
                  [SAFEGUARD_SIDE_SPENDING] = find_sign (self, amounts, SAFEGUARD_SIDE_SPENDING)};
 
   read_opening_balance (self, amounts, signs[SAFEGUARD_SIDE_INCOME]);
-  SAFEGUARD_OFFICE_FOREACH (SafeguardBudgetLine, line, self->lines)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardBudgetLine, line, self->lines)
     {
       SafeguardBudgetSide side = get_side (amounts, line);
       const Amounts *previous = find_previous (self, amounts, line);
@@ -473,7 +473,7 @@ has_other_side (const Reader *self, const Amounts *amounts, const SafeguardBudge
 {
   gint64 pence;
 
-  SAFEGUARD_OFFICE_FOREACH (Amounts, other, self->actuals)
+  SAFEGUARD_ARRAY_FOREACH (Amounts, other, self->actuals)
     if (other->is_used && other->side != amounts->side && get_pence (other, line, &pence))
       return TRUE;
 
@@ -507,7 +507,7 @@ check_unreadable (Reader *self, const GArray *columns)
           || (line.side == SAFEGUARD_SIDE_MEMO && !line.is_brought_forward
               && !line.is_from_reserves))
         continue;
-      SAFEGUARD_OFFICE_FOREACH (Amounts, amounts, columns)
+      SAFEGUARD_ARRAY_FOREACH (Amounts, amounts, columns)
         if (amounts->is_used && !get_pence (amounts, &line, &pence)
             && safeguard_office_hides_amount (
                 self->office, self->table->sheet, line.row, amounts->column->index,
@@ -533,7 +533,7 @@ get_agency (SafeguardOffice *office, const char *name, SafeguardCellPlace at)
 {
   GArray *agencies = office->records->agencies;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearAgency, agency, agencies)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearAgency, agency, agencies)
     if (g_strcmp0 (agency->name, name) == 0)
       return agency;
   g_array_append_vals (agencies, &(SafeguardYearAgency){at, name}, 1);
@@ -547,7 +547,7 @@ read_agreed (Reader *self, const Amounts *amounts)
 {
   gint64 pence;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardBudgetLine, line, self->lines)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardBudgetLine, line, self->lines)
     {
       if (!is_payment (line) || line->side != SAFEGUARD_SIDE_INCOME || !line->is_contribution
           || line->is_guessed || !get_pence (amounts, line, &pence))
@@ -664,7 +664,7 @@ check_totals (Reader *self, const Amounts *amounts)
   const SafeguardBudgetLine *balance = NULL;
   gboolean is_balanced = FALSE;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardBudgetLine, line, self->lines)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardBudgetLine, line, self->lines)
     {
       if (is_payment (line) || !get_pence (amounts, line, &typed))
         continue;
@@ -693,7 +693,7 @@ check_totals (Reader *self, const Amounts *amounts)
 static void
 check_row_totals (Reader *self, const Amounts *total)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardBudgetLine, line, self->lines)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardBudgetLine, line, self->lines)
     {
       gint64 typed, pence, sum = 0;
       const Amounts *last = NULL;
@@ -702,7 +702,7 @@ check_row_totals (Reader *self, const Amounts *total)
       if (!is_payment (line) || line->side == SAFEGUARD_SIDE_MEMO
           || !get_pence (total, line, &typed))
         continue;
-      SAFEGUARD_OFFICE_FOREACH (Amounts, one, self->actuals)
+      SAFEGUARD_ARRAY_FOREACH (Amounts, one, self->actuals)
         if (one->is_used && covers_same (one, total) && one->start != 0 && !one->is_cumulative)
           {
             sum += get_pence (one, line, &pence) ? pence : 0;
@@ -725,7 +725,7 @@ names_whole_budget (const char *heading)
          "total",  "amount",   "agreed", "approved", "original", "revised", "s",   NULL};
   g_autoptr (GArray) tokens = safeguard_office_split (heading);
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardToken, token, tokens)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardToken, token, tokens)
     if (token->digits == 0 && !g_strv_contains (words, token->word)
         && safeguard_office_match ("thousands", token) == 0
         && safeguard_office_match ("pounds", token) == 0)
@@ -739,7 +739,7 @@ adds_up (const Reader *self, const Amounts *amounts)
 {
   gint64 typed, own;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardBudgetLine, line, self->lines)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardBudgetLine, line, self->lines)
     if (!is_payment (line) && !line->is_balance && get_pence (amounts, line, &typed)
         && !is_sum_of_lines (self, amounts, line, typed, &own))
       return FALSE;
@@ -757,7 +757,7 @@ read_spending_budgets (Reader *self, const Amounts *amounts)
   SafeguardYearBudget budget = {.year = amounts->year};
   int sign = find_sign (self, amounts, SAFEGUARD_SIDE_SPENDING);
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardBudgetLine, line, self->lines)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardBudgetLine, line, self->lines)
     if (is_payment (line) && line->side == SAFEGUARD_SIDE_SPENDING
         && get_pence (amounts, line, &budget.pence))
       {
@@ -796,7 +796,7 @@ describe_assumptions (const Reader *self)
     safeguard_office_remark (self->office, SAFEGUARD_YEAR_REMARK_READ_AS, at,
                              "these actual amounts have no dates, so they count from the first day "
                              "of their column's month or quarter, or otherwise from 1 April");
-  SAFEGUARD_OFFICE_FOREACH (SafeguardBudgetLine, line, self->lines)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardBudgetLine, line, self->lines)
     {
       const char *reason = explain_omission (line);
 
@@ -815,7 +815,7 @@ read_table (Reader *self)
 
   self->payments = safeguard_office_find_payment_column (self->table);
   list_actuals (self);
-  SAFEGUARD_OFFICE_FOREACH (Amounts, amounts, self->actuals)
+  SAFEGUARD_ARRAY_FOREACH (Amounts, amounts, self->actuals)
     if (amounts->is_used)
       {
         read_actuals (self, amounts);
@@ -823,7 +823,7 @@ read_table (Reader *self)
                                      SAFEGUARD_UNIT_THOUSANDS);
       }
   check_unreadable (self, self->actuals);
-  SAFEGUARD_OFFICE_FOREACH (Amounts, amounts, self->actuals)
+  SAFEGUARD_ARRAY_FOREACH (Amounts, amounts, self->actuals)
     if (amounts->is_used)
       check_totals (self, amounts);
     else
@@ -831,7 +831,7 @@ read_table (Reader *self)
   /* A sheet that has only amounts may be all that says which year the files are about. */
   if (records->year == 0 || self->office->tables->len == 0)
     records->year = self->year;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, self->table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, self->table->columns)
     if (safeguard_office_column_is (column, "budget")
         || (self->payments != NULL && safeguard_office_column_is (column, "amount")))
       {

@@ -104,10 +104,10 @@ count_others (SafeguardOffice *self, const GArray *others)
 {
   static const char *fields[] = {NULL};
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearIncident, incident, self->records->incidents)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearIncident, incident, self->records->incidents)
     if (incident->record != NULL)
       count_record (self, &(SafeguardLoadedRecord){incident->at.file, incident->record});
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearDispute, dispute, self->records->disputes)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearDispute, dispute, self->records->disputes)
     if (dispute->record != NULL
         && count_record (self, &(SafeguardLoadedRecord){dispute->at.file, dispute->record}))
       {
@@ -118,7 +118,7 @@ count_others (SafeguardOffice *self, const GArray *others)
         stored->parties[0] = dispute->by;
         stored->parties[1] = dispute->with;
       }
-  SAFEGUARD_OFFICE_FOREACH (SafeguardLoadedRecord, loaded, others)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardLoadedRecord, loaded, others)
     count_record (self, loaded);
   if (others->len > 0)
     g_array_append_vals (
@@ -278,7 +278,7 @@ take_loaded (const SafeguardLoaded *loaded, gpointer data, GError **error)
 static void
 read_files (Reader *self, const GArray *files)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardStoredFile, file, files)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardStoredFile, file, files)
     safeguard_loader_add_file (self->loader, file->name, file->bytes, file->is_misnamed);
   safeguard_loader_run (self->loader, take_loaded, self, NULL);
   safeguard_records_update_all (self->records, NULL, add_fault, self);
@@ -301,15 +301,15 @@ find_year (const SafeguardYearRecords *records)
 {
   guint counts[SAFEGUARD_LEDGER_N_QUARTERS / 4] = {0}, found = 0, most = 1;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearDispute, dispute, records->disputes)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearDispute, dispute, records->disputes)
     count_year (counts, dispute->raised);
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearIncident, incident, records->incidents)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearIncident, incident, records->incidents)
     count_year (counts, safeguard_year_incident_get_first_date (incident));
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, records->meetings)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearMeeting, meeting, records->meetings)
     count_year (counts, meeting->day);
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearEntry, entry, records->entries)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearEntry, entry, records->entries)
     count_year (counts, entry->day);
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, records->counted)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearStored, stored, records->counted)
     if (stored->first != G_MAXINT && records->meetings->len + records->entries->len == 0)
       count_year (counts, stored->first);
   for (guint i = 0; i < G_N_ELEMENTS (counts); i++)
@@ -385,7 +385,7 @@ safeguard_office_read_stored_records (SafeguardOffice *self,
         &(SafeguardYearSource){
             {reader.incident_file}, "incidents", reader.n_incidents, incident_fields},
         1);
-  SAFEGUARD_OFFICE_FOREACH (SafeguardLoadedRecord, other, others)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardLoadedRecord, other, others)
     safeguard_office_learn_members (self, other->record);
   safeguard_office_add_stored_meetings (self, meetings);
   safeguard_office_add_stored_funds (self, funds);

@@ -188,7 +188,7 @@ read_quarter_row (SafeguardOfficeLine *line, GHashTable *places)
 
   if (!find_quarter_of_row (line, &quarter))
     return FALSE;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
     if (column->is_series)
       {
         int n = (int)safeguard_office_measure_ref (column->heading);
@@ -225,7 +225,7 @@ read_row (SafeguardOfficeLine *line, gpointer places)
   if (line->table->shape == SAFEGUARD_SHAPE_LIST && value != NULL
       && find_quarter_of_row (line, &quarter))
     add_figure (line, value, quarter, indicator);
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
     if (column->is_series
         && (read_quarter (line, column->heading,
                           *column->top != '\0' ? column->top : safeguard_office_get (line, "year"),
@@ -252,9 +252,9 @@ report_bare_fractions (SafeguardOffice *self, GArray *figures)
   const double clearly_larger = 10;
   gboolean has_larger = FALSE;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearFigure, figure, figures)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearFigure, figure, figures)
     has_larger |= figure->has_sign && figure->value >= clearly_larger;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearFigure, figure, figures)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearFigure, figure, figures)
     if (has_larger && !figure->has_sign && figure->value > 0 && figure->value <= 1)
       safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_FAULT, figure->at,
                                "this figure has no %% sign, so it is read as %g%%. If you mean "
@@ -272,7 +272,7 @@ settle (SafeguardOffice *self, SafeguardYearIndicator *indicator)
   guint n = 0;
 
   g_array_sort (figures, compare_figures);
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearFigure, figure, figures)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearFigure, figure, figures)
     {
       SafeguardYearFigure *last
           = n > 0 ? &g_array_index (figures, SafeguardYearFigure, n - 1) : NULL;
@@ -290,7 +290,7 @@ settle (SafeguardOffice *self, SafeguardYearIndicator *indicator)
         }
     }
   g_array_set_size (figures, n);
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearFigure, figure, figures)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearFigure, figure, figures)
     if (is_share)
       {
         figure->value = (double)(gint64)(figure->value * 1e6 + 0.5) / 1e4;
@@ -310,6 +310,6 @@ safeguard_office_read_figures (SafeguardOffice *self)
   g_autoptr (GHashTable) places = g_hash_table_new (NULL, NULL);
 
   safeguard_office_each (self, "figures", read_row, places);
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearIndicator, indicator, self->records->indicators)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearIndicator, indicator, self->records->indicators)
     settle (self, indicator);
 }

@@ -181,7 +181,7 @@ check_direction (SafeguardOffice *self, SafeguardOfficeTable *table, const Readi
       || safeguard_office_find_column (table, "in") != NULL
       || safeguard_office_find_column (table, "out") != NULL)
     return;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     {
       SafeguardOfficeLine line = {self, table, row};
       double pounds;
@@ -283,7 +283,7 @@ find_payer (const SafeguardOfficeLine *line)
 {
   const SafeguardOfficeField *party = safeguard_office_find_field (line->table->kind, "party");
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
     if (*safeguard_office_cell (line->row, column->index) != '\0'
         && (column->field == NULL ? !column->is_mapped
                                   : safeguard_office_column_is (column, "purpose"))
@@ -459,7 +459,7 @@ check_unreadable (SafeguardOffice *self, SafeguardOfficeTable *table, const Read
 {
   g_autoptr (GArray) found = g_array_new (FALSE, FALSE, sizeof (SafeguardUnreadableCell));
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     {
       SafeguardOfficeLine line = {self, table, row};
       gint64 pence = 0;
@@ -467,7 +467,7 @@ check_unreadable (SafeguardOffice *self, SafeguardOfficeTable *table, const Read
                             || (get_pence (&line, "out", &pence) && pence != 0)
                             || get_pence (&line, "amount", &pence);
 
-      SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+      SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
         if (safeguard_office_has_actuals (column)
             && !safeguard_office_get_pence (&line, column, &pence)
             && safeguard_office_hides_amount (self, table->sheet, row, column->index, has_amount))
@@ -489,7 +489,7 @@ remove_breakdowns (SafeguardOffice *self, SafeguardOfficeTable *table, const Rea
   guint n_kept = 0;
   gint64 pence;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     {
       SafeguardOfficeLine cells = {self, table, row};
       SafeguardBudgetLine line
@@ -505,7 +505,7 @@ remove_breakdowns (SafeguardOffice *self, SafeguardOfficeTable *table, const Rea
       g_array_append_val (lines, line);
     }
   safeguard_office_check_breakdowns (self, table, lines);
-  SAFEGUARD_OFFICE_FOREACH (SafeguardBudgetLine, line, lines)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardBudgetLine, line, lines)
     if (line->side != SAFEGUARD_SIDE_MEMO)
       g_array_index (table->rows, SafeguardOfficeRow, n_kept++) = *line->row;
   g_array_set_size (table->rows, n_kept);
@@ -538,7 +538,7 @@ check_ledger (SafeguardOffice *self, SafeguardOfficeTable *table, const Reading 
   if (safeguard_office_find_column (table, "day") == NULL)
     remove_breakdowns (self, table, reading);
   check_unreadable (self, table, reading);
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     if (safeguard_office_has_actuals (column))
       safeguard_office_check_unit (self, table, column, SAFEGUARD_UNIT_POUNDS);
 }

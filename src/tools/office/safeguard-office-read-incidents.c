@@ -125,7 +125,7 @@ read_extensions (const SafeguardOfficeLine *line, SafeguardYearIncident *inciden
 {
   SafeguardDayNumber start = safeguard_year_incident_get_first_date (incident);
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
     {
       const char *text = safeguard_office_cell (line->row, column->index);
       SafeguardDayNumber day = 0;
@@ -254,7 +254,7 @@ read_response (const SafeguardOfficeLine *line, const char *text, SafeguardYearI
 static void
 check_agreement (const SafeguardOfficeLine *line, const SafeguardYearIncident *incident)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
     {
       const char *text = safeguard_office_cell (line->row, column->index);
 
@@ -312,7 +312,7 @@ explain_gaps (const SafeguardOfficeLine *line,
   if (decision >= SAFEGUARD_DECISION_NO_REVIEW)
     pass_steps (incident, incident->meeting != 0 ? SAFEGUARD_INCIDENT_NOTIFICATION
                                                  : SAFEGUARD_INCIDENT_RAPID_REVIEW);
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
     {
       const char *text = safeguard_office_cell (line->row, column->index);
 
@@ -460,7 +460,7 @@ check_due_column (SafeguardOffice *self, SafeguardOfficeTable *table)
 
   if (due == NULL || due->is_mapped)
     return;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     if (*safeguard_office_cell (row, due->index) != '\0')
       count_early_dates (&(SafeguardOfficeLine){self,
                                                 table,

@@ -112,7 +112,7 @@ says_cancelled (const char *text)
 static gboolean
 is_cancelled (const SafeguardOfficeLine *line)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
     {
       const char *text
           = safeguard_office_key (line->office, safeguard_office_cell (line->row, column->index));
@@ -188,7 +188,7 @@ read_listed (SafeguardOfficeLine *line, gpointer data)
 static gboolean
 is_sum (const SafeguardOfficeLine *line)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
     if (column->is_series && column->look.number < 0.5
         && safeguard_office_is_number (safeguard_office_cell (line->row, column->index))
         && safeguard_office_read_count (safeguard_office_cell (line->row, column->index)) > 1)
@@ -205,7 +205,7 @@ read_agency_row (SafeguardOfficeLine *line)
   const char *agency = safeguard_office_get_agency (line, "agency"),
              *group = safeguard_office_get_group (line);
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
     {
       if (!column->is_series)
         continue;
@@ -299,7 +299,7 @@ read_attendance (SafeguardOfficeLine *line, gpointer data)
     return meeting != NULL;
   if (line->table->shape == SAFEGUARD_SHAPE_NAMES_ACROSS)
     {
-      SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+      SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
         if (column->is_series)
           add_seat (line->office, meeting, safeguard_office_place_in (line, column),
                     safeguard_office_name_agency (line->office, column->heading),
@@ -358,7 +358,7 @@ safeguard_office_read_meetings (SafeguardOffice *self)
   for (guint i = 0; i < self->tables->len; i++)
     g_clear_pointer (&((SafeguardOfficeTable *)self->tables->pdata[i])->marks,
                      safeguard_office_marks_free);
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, self->records->meetings)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearMeeting, meeting, self->records->meetings)
     {
       add_day (self, "", meeting->day);
       if (meeting->group != NULL)

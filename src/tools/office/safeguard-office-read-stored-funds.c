@@ -140,7 +140,7 @@ add_opening_balances (SafeguardOffice *self,
       from = MIN (from, year + 1);
       to = MAX (to, year);
     }
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearValue, carried, book->carried)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearValue, carried, book->carried)
     {
       from = MIN (from, carried->year + 1);
       to = MAX (to, carried->year + 1);
@@ -179,7 +179,7 @@ add_fund (SafeguardOffice *self, const SafeguardLoadedRecord *loaded, GArray *so
     {
       add_postings (self, loaded->file, fund->book);
       add_opening_balances (self, loaded->file, fund->book, source.first);
-      SAFEGUARD_OFFICE_FOREACH (SafeguardPromise, promise, fund->book->accounts)
+      SAFEGUARD_ARRAY_FOREACH (SafeguardPromise, promise, fund->book->accounts)
         self->records->last_fund_year = MAX (self->records->last_fund_year, (guint)promise->year);
       for (guint i = 0; i < fund->book->funding->contributors->len; i++)
         {
@@ -212,7 +212,7 @@ safeguard_office_add_stored_funds (SafeguardOffice *self, const GArray *loaded)
   g_autoptr (GArray) sources = g_array_new (FALSE, FALSE, sizeof (SafeguardFundSource));
   SafeguardFundSource sheets = {.end = self->records->entries->len, .name = "the sheets"};
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardLoadedRecord, one, loaded)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardLoadedRecord, one, loaded)
     add_fund (self, one, sources);
   /* Of two sources with the same total, the first is used. */
   g_array_append_val (sources, sheets);

@@ -10,7 +10,7 @@ safeguard_office_index_incidents (SafeguardOffice *self)
   GHashTable *positions = g_hash_table_new (NULL, NULL);
   guint position = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearIncident, incident, self->records->incidents)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearIncident, incident, self->records->incidents)
     {
       position++;
       if (incident->ref != NULL)

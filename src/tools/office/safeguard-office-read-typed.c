@@ -341,13 +341,13 @@ safeguard_year_records_add_typed (SafeguardYearRecords *self, SafeguardDayNumber
 
   if (self->counted->len == 0)
     return;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearCourse, one, self->courses)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearCourse, one, self->courses)
     g_hash_table_insert (courses, make_key (one->title, NULL, one->day),
                          GUINT_TO_POINTER (++n_courses));
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearIndicator, one, self->indicators)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearIndicator, one, self->indicators)
     g_hash_table_insert (indicators, make_key (one->title, one->agency, one->kind),
                          GUINT_TO_POINTER (++n_indicators));
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, self->counted)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearStored, stored, self->counted)
     if (safeguard_stored_has_typed_fields (stored->result))
       add_result (&(Reader){self, stored, courses, indicators},
                   evaluate_later (self, stored, today));

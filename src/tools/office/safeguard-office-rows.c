@@ -11,7 +11,7 @@ count_cells (const SafeguardOfficeTable *table,
 {
   guint n = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     if (*safeguard_office_cell (row, column->index) != '\0' && n++ == 0)
       *first = column;
 
@@ -52,7 +52,7 @@ continue_row (SafeguardOffice *self,
 {
   const gsize longest = 4000;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     if (*safeguard_office_cell (row, column->index) != '\0'
         && ((gpointer)column == table->columns->data
             || strlen (safeguard_office_cell (above, column->index)) > longest
@@ -60,7 +60,7 @@ continue_row (SafeguardOffice *self,
                  || safeguard_office_column_is (column, "owner")
                  || safeguard_office_column_is (column, "mitigation"))))
       return FALSE;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     if (*safeguard_office_cell (row, column->index) != '\0')
       set_cell (self, above, column->index,
                 safeguard_office_print (self, "%s\n%s",
@@ -101,7 +101,7 @@ has_unreadable_amount (SafeguardOffice *self,
   gboolean is_heading = safeguard_office_find_column (table, "day") != NULL
                         || safeguard_office_mentions ("whole-side", label);
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     if (safeguard_office_table_is (table, "fund") && safeguard_office_has_actuals (column)
         && *safeguard_office_cell (row, column->index) == '\0'
         && safeguard_office_hides_amount (self, table->sheet, row, column->index, is_heading))
@@ -114,7 +114,7 @@ static gboolean
 is_total (const SafeguardOfficeTable *table, const SafeguardOfficeRow *row, const char *first)
 {
   /* "%" may be a unit, and "Attendance" an agenda item. A total has no date and no other title. */
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     {
       const char *text = safeguard_office_cell (row, column->index);
 
@@ -137,7 +137,7 @@ has_money (const SafeguardOfficeTable *table, const SafeguardOfficeRow *row)
 {
   gint64 pence;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     if (safeguard_office_table_is (table, "fund") && safeguard_office_has_actuals (column)
         && safeguard_office_read_pence (safeguard_office_cell (row, column->index), &pence)
         && pence != 0)
@@ -162,7 +162,7 @@ is_key (const SafeguardOfficeTable *table,
            && strlen (safeguard_office_cell (
                   row, g_array_index (table->columns, SafeguardOfficeColumn, 0).index))
                   == 1;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     {
       const char *text = safeguard_office_cell (row, column->index);
 
@@ -187,7 +187,7 @@ note_key (SafeguardOffice *self, const SafeguardOfficeTable *table, const Safegu
 {
   g_autoptr (GString) text = g_string_new (NULL);
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     if (*safeguard_office_cell (row, column->index) != '\0')
       g_string_append_printf (text, "%s%s", text->len > 0 ? " = " : "", row->cells[column->index]);
   safeguard_office_add_note (self, table->sheet, safeguard_office_print (self, "%s", text->str));
@@ -205,7 +205,7 @@ safeguard_office_tidy_rows (SafeguardOffice *self, SafeguardOfficeTable *table)
   table->rows = g_array_new (FALSE, FALSE, sizeof (SafeguardOfficeRow));
   for (guint i = 0; i < MIN (all->len, 5); i++)
     usual = MAX (usual, count_cells (table, &g_array_index (all, SafeguardOfficeRow, i), &first));
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, all)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, all)
     {
       guint n = count_cells (table, row, &first);
       SafeguardOfficeRow *above
@@ -249,7 +249,7 @@ safeguard_office_tidy_rows (SafeguardOffice *self, SafeguardOfficeTable *table)
         }
       else if (is_money || !is_total (table, row, text))
         {
-          SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+          SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
             if (above != NULL && is_ditto (safeguard_office_cell (row, column->index)))
               row->cells[column->index] = safeguard_office_cell (above, column->index);
           row->section = section;
@@ -269,7 +269,7 @@ fill_down (SafeguardOffice *self, SafeguardOfficeTable *table, const SafeguardOf
   const char *above = "";
   guint n_empty = 0, n_filled = 0, n_repeated = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     {
       const char *text = safeguard_office_cell (row, column->index);
 
@@ -282,7 +282,7 @@ fill_down (SafeguardOffice *self, SafeguardOfficeTable *table, const SafeguardOf
     }
   if (n_empty * 2 < n_filled || n_empty < 2 || n_repeated * 3 > n_filled)
     return;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     if (*safeguard_office_cell (row, column->index) != '\0')
       above = row->cells[column->index];
     else
@@ -299,13 +299,13 @@ safeguard_office_fill_rows (SafeguardOffice *self, SafeguardOfficeTable *table)
   const SafeguardOfficeColumn *title = safeguard_office_find_column (table, "title");
   guint n_refs = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     if (column->field != NULL && column->field->runs_down
         && !(safeguard_office_column_is (column, "ref") && table->shape != SAFEGUARD_SHAPE_LIST))
       fill_down (self, table, column);
   if (title == NULL)
     return;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     {
       const char *text = safeguard_office_cell (row, title->index);
 

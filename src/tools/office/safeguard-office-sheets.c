@@ -19,7 +19,7 @@
 void
 safeguard_office_sheet_free (SafeguardOfficeSheet *sheet)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, sheet->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, sheet->rows)
     g_free (row->cells);
   g_array_unref (sheet->rows);
   g_array_unref (sheet->struck_rows);
@@ -555,7 +555,7 @@ safeguard_office_survey_days (SafeguardOffice *self)
       guint named = MAX (safeguard_office_find_year (sheet->stem),
                          safeguard_office_find_year (sheet->sheet != NULL ? sheet->sheet : ""));
 
-      SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, sheet->rows)
+      SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, sheet->rows)
         for (guint k = 0; k < row->n_cells; k++)
           {
             survey_cell (sheet, row->cells[k], proofs, years);

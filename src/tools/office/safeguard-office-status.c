@@ -137,7 +137,7 @@ names_ended (const char *name)
   g_autoptr (GArray) tokens = safeguard_office_split (strlen (name) < 60 ? name : "");
   gboolean is_named = FALSE;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardToken, token, tokens)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardToken, token, tokens)
     if (safeguard_office_match ("ended-list", token) > 0)
       is_named = TRUE;
     else if (token->digits == 0
@@ -162,7 +162,7 @@ is_among_ended (const SafeguardOfficeLine *line)
 gboolean
 safeguard_office_is_said_open (const SafeguardOfficeLine *line)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
     if (column->field != NULL && safeguard_office_holds_notes (column))
       {
         const char *text = explain (line, column);
@@ -185,7 +185,7 @@ is_about_whole (const char *text)
   g_autoptr (GArray) tokens = safeguard_office_split (text);
   gboolean has_subject = FALSE;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardToken, token, tokens)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardToken, token, tokens)
     {
       if ((gpointer)token == tokens->data || token->mark != '\0' || token[-1].digits > 0
           || token->sentence != token[-1].sentence)
@@ -281,7 +281,7 @@ safeguard_office_settle_end (const SafeguardOfficeLine *line,
   SafeguardDayNumber day = safeguard_office_get_end (line, field);
   Reading reading = {.is_open = safeguard_office_is_said_open (line), .is_certain = day != 0};
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
     if (*safeguard_office_cell (line->row, column->index) != '\0'
         && (safeguard_office_holds_notes (column) || safeguard_office_column_is (column, "labels")
             || safeguard_office_column_is (column, field)
@@ -321,7 +321,7 @@ safeguard_office_get_status (const SafeguardOfficeLine *line, SafeguardDayNumber
   Reading reading = {.is_open = TRUE};
 
   *day = 0;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
     if (is_status (column))
       read_cell (line, column, NULL, &reading, day);
 

@@ -282,7 +282,7 @@ has_table (const Area *area, guint r)
       g_autoptr (SafeguardOfficeTable) table = try_table (area, k, titles, &n_rows);
       gboolean has_names = FALSE;
 
-      SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+      SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
         has_names |= !column->is_series && column->look.number < 0.5 && column->look.day < 0.5
                      && column->look.mark < 0.5;
       for (guint i = 0; table->kind != NULL && i < table->kind->fields->len; i++)
@@ -379,7 +379,7 @@ begin_table (const Area *area,
   /* After an empty row, text continues the table unless it heads references or numbers. */
   gboolean heads_values = FALSE;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     heads_values |= *column->heading != '\0' && column->look.count > 1
                     && !safeguard_office_says ("no-day", column->heading)
                     && (column->look.code > 0.9 || column->look.number > 0.9);

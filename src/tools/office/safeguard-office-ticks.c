@@ -36,7 +36,7 @@ read_lost_crosses (SafeguardOffice *self, SafeguardOfficeSheet *sheet)
   g_autoptr (GPtrArray) crosses = g_ptr_array_new ();
   guint n_ticks = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, sheet->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, sheet->rows)
     for (const char **cell = row->cells; cell < row->cells + row->n_cells; cell++)
       if (strcmp (*cell, "O") == 0)
         g_ptr_array_add (crosses, cell);
@@ -61,7 +61,7 @@ safeguard_office_unify_ticks (SafeguardOffice *self, SafeguardOfficeSheet *sheet
   g_autoptr (GPtrArray) crossed_boxes = g_ptr_array_new ();
   gboolean was_wingdings = FALSE, has_ticks = FALSE, has_empty_boxes = FALSE;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, sheet->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, sheet->rows)
     for (const char **cell = row->cells; cell < row->cells + row->n_cells; cell++)
       {
         if ((guchar)(*cell)[0] < 0x80)
@@ -97,8 +97,8 @@ has_only (const SafeguardOfficeTable *table,
 {
   gboolean has_tick = FALSE;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
-    SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
+    SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
       {
         const char *text = safeguard_office_cell (row, column->index);
 
@@ -121,7 +121,7 @@ replace_all (SafeguardOfficeTable *table,
              const char *from,
              const char *to)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     if (strcmp (safeguard_office_cell (row, column->index), from) == 0)
       row->cells[column->index] = to;
 }
@@ -159,7 +159,7 @@ safeguard_office_check_ticks (SafeguardOffice *self, SafeguardOfficeTable *table
 {
   if (safeguard_office_table_is (table, "actions") || safeguard_office_table_is (table, "risks"))
     {
-      SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+      SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
         if (safeguard_office_column_is (column, "status")
             || safeguard_office_column_is (column, "finished")
             || safeguard_office_column_is (column, "closed"))

@@ -35,7 +35,7 @@ has_headings (SafeguardOffice *self, const SafeguardOfficeSheet *sheet, guint co
   guint n_dated = 0;
   gboolean is_of_reviews = FALSE;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, sheet->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, sheet->rows)
     {
       const char *text = safeguard_office_cell (row, column);
 
@@ -80,7 +80,7 @@ transpose (SafeguardOfficeSheet *sheet, guint side, guint first)
       else
         g_free (row.cells);
     }
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, sheet->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, sheet->rows)
     g_free (row->cells);
   g_array_unref (sheet->rows);
   sheet->rows = g_steal_pointer (&rows);

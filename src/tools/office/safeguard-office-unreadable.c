@@ -114,7 +114,7 @@ name_cells (SafeguardOffice *self, const GArray *cells)
 {
   g_autoptr (GChecksum) digest = g_checksum_new (G_CHECKSUM_SHA256);
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardUnreadableCell, cell, cells)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardUnreadableCell, cell, cells)
     {
       g_checksum_update (digest, (const guchar *)cell->column->heading, -1);
       for (guint c = 0; c < cell->row->n_cells; c++)
@@ -157,7 +157,7 @@ safeguard_office_ask_unreadable (SafeguardOffice *self,
                  : "Type each amount as a number"),
       answers);
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardUnreadableCell, cell, cells)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardUnreadableCell, cell, cells)
     safeguard_question_add_row (question, cell->parts,
                                 &(SafeguardOfficeLine){self, table, cell->row});
 }

@@ -118,13 +118,13 @@ check_columns (SafeguardOffice *self, const SafeguardOfficeTable *table, Safegua
   g_autofree char *sheet = safeguard_cell_place_to_text (
       &(SafeguardCellPlace){table->sheet->file, table->sheet->sheet});
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     {
       Values values = {0};
 
       if (*find_used_marker (self, table, column->index) != NULL)
         continue;
-      SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, table->rows)
+      SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
         if (values.n_filled < N_SAMPLES)
           count_value (&values, table->sheet, safeguard_office_cell (row, column->index));
       if (values.n_filled == 0 && (*column->heading == '\0' || !lacks_end_date_column (table)))
@@ -144,7 +144,7 @@ check_sheet (const SafeguardOfficeSheet *sheet, SafeguardNotUsed *unused)
       = safeguard_cell_place_to_text (&(SafeguardCellPlace){sheet->file, sheet->sheet});
   Values values = {0};
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeRow, row, sheet->rows)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, sheet->rows)
     for (guint i = 0; i < row->n_cells && values.n_filled < N_SAMPLES; i++)
       count_value (&values, sheet, row->cells[i]);
   if (values.n_dates + values.n_numbers > 0 || (values.n_filled > 0 && sheet->is_alone))
@@ -163,7 +163,7 @@ safeguard_office_check_unused (SafeguardOffice *self)
 
       g_hash_table_add (with_tables, table->sheet);
       /* A table that was left out is named as not read. */
-      SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+      SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
         if (table->kind == NULL || table->is_left_out || is_accounted_for (self, table, column))
           *find_used_marker (self, table, column->index) = table;
     }

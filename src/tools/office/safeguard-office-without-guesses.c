@@ -24,7 +24,7 @@ can_do_without (const SafeguardYearRecords *records, const SafeguardYearColumn *
     return field == NULL || !field->is_needed;
   if (field == NULL || field->is_needed)
     return FALSE;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearSource, source, records->sources)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearSource, source, records->sources)
     n_tables += strcmp (source->kind, column->kind) == 0 ? 1 : 0;
   /* A total from only the other tables would look complete. */
   if (n_tables > 1)
@@ -54,11 +54,11 @@ safeguard_year_records_withholds (const SafeguardYearRecords *self,
 {
   if (self->with_guesses == NULL)
     return FALSE;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearQuestion, question, self->with_guesses->questions)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearQuestion, question, self->with_guesses->questions)
     if (field == NULL && question->is_about_values
         && (strcmp (question->kind, kind) == 0 || is_partner (question->kind, kind)))
       return TRUE;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearColumn, column, self->with_guesses->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearColumn, column, self->with_guesses->columns)
     {
       gboolean is_own = strcmp (column->kind, kind) == 0;
 
@@ -76,10 +76,10 @@ safeguard_year_records_withholds (const SafeguardYearRecords *self,
 gboolean
 safeguard_office_has_guesses (const SafeguardYearRecords *records)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearQuestion, question, records->questions)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearQuestion, question, records->questions)
     if (question->is_about_values)
       return TRUE;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearColumn, column, records->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearColumn, column, records->columns)
     if (column->certainty == SAFEGUARD_YEAR_GUESSED)
       return TRUE;
 
@@ -121,14 +121,14 @@ safeguard_office_leave_out_guessed_columns (SafeguardOffice *self)
 
   g_autoptr (GHashTable) guessed = g_hash_table_new (NULL, NULL);
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearColumn, column, self->records->with_guesses->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearColumn, column, self->records->with_guesses->columns)
     if (column->certainty == SAFEGUARD_YEAR_GUESSED)
       g_hash_table_add (guessed, name_place (self, column->at));
   for (guint i = 0; i < self->tables->len; i++)
     {
       const SafeguardOfficeTable *table = self->tables->pdata[i];
 
-      SAFEGUARD_OFFICE_FOREACH (SafeguardOfficeColumn, column, table->columns)
+      SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
         if (column->doubt != NULL
             || g_hash_table_contains (
                 guessed, name_place (self, safeguard_office_table_place (table, column))))

@@ -626,7 +626,7 @@ safeguard_draft_write (const SafeguardDraft *self, SafeguardJson *builder)
   if (self->reported != NULL)
     safeguard_json_add_integer (builder, "compared", self->n_compared);
   safeguard_json_begin_list (builder, "faults");
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearRemark, fault, self->faults)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearRemark, fault, self->faults)
     {
       g_autofree char *place = safeguard_cell_place_to_text (&fault->at);
 

@@ -152,7 +152,7 @@ safeguard_figures_check_totals (SafeguardFigures *self, guint way)
     add_up (self, way, lane, n_right, doubts);
   for (guint i = 0; i < doubts->len; i++)
     n_wrong[g_array_index (doubts, Doubt, i).line]++;
-  SAFEGUARD_OFFICE_FOREACH (const Doubt, doubt, doubts)
+  SAFEGUARD_ARRAY_FOREACH (const Doubt, doubt, doubts)
     {
       SafeguardCellFigure *total = safeguard_figures_get (self, way, doubt->line, doubt->lane);
       guint right = n_right[doubt->line], wrong = n_wrong[doubt->line];

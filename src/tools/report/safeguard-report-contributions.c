@@ -21,7 +21,7 @@ list_files (const SafeguardYearRecords *records, guint year)
 {
   GHashTable *files = g_hash_table_new (NULL, NULL);
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearEntry, entry, records->entries)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearEntry, entry, records->entries)
     if (entry->kind == SAFEGUARD_ENTRY_CONTRIBUTION
         && safeguard_year_entry_get_year (records, entry) == year)
       g_hash_table_add (files, (gpointer)entry->at.file);
@@ -32,7 +32,7 @@ list_files (const SafeguardYearRecords *records, guint year)
 static Paid *
 find_paid (const GArray *all, const char *name)
 {
-  SAFEGUARD_OFFICE_FOREACH (Paid, paid, all)
+  SAFEGUARD_ARRAY_FOREACH (Paid, paid, all)
     if (g_strcmp0 (paid->name, name) == 0)
       return paid;
 
@@ -48,7 +48,7 @@ add_accounts (GArray *all,
 {
   gboolean has_year = FALSE;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardPromise, row, book->accounts)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardPromise, row, book->accounts)
     {
       const char *name = safeguard_year_records_find_name (
           records,
@@ -76,7 +76,7 @@ list_paid (const SafeguardYearRecords *records, guint year)
   g_autoptr (GHashTable) files = list_files (records, year);
   gboolean has_cash = g_hash_table_size (files) > 0, has_year = FALSE;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, records->counted)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearStored, stored, records->counted)
     {
       const SafeguardFundRuling *fund
           = stored->result != NULL ? safeguard_result_get_fund (stored->result) : NULL;
@@ -98,11 +98,11 @@ list_partners (const SafeguardYearFund *fund, const GArray *paid)
 {
   GArray *partners = g_array_copy (fund->contributions);
 
-  SAFEGUARD_OFFICE_FOREACH (Paid, one, paid)
+  SAFEGUARD_ARRAY_FOREACH (Paid, one, paid)
     {
       gboolean is_missing = one->pence != 0 && !fund->hides_payments;
 
-      SAFEGUARD_OFFICE_FOREACH (SafeguardYearSum, sum, fund->contributions)
+      SAFEGUARD_ARRAY_FOREACH (SafeguardYearSum, sum, fund->contributions)
         is_missing &= g_strcmp0 (sum->name, one->name) != 0;
       if (is_missing)
         g_array_append_vals (partners, &(SafeguardYearSum){one->name}, 1);
@@ -130,7 +130,7 @@ safeguard_report_add_contributions (const SafeguardReportMaking *self,
 
   listing->data = g_ptr_array_new_with_free_func (g_free);
   listing->free_data = (GDestroyNotify)g_ptr_array_unref;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearSum, sum, partners)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearSum, sum, partners)
     {
       static const SafeguardYearAgency unlisted;
       const SafeguardYearAgency *agency = sum->agency != NULL ? sum->agency : &unlisted;

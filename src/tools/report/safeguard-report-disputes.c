@@ -138,7 +138,7 @@ safeguard_report_add_ended_disputes (const SafeguardReportMaking *self)
   g_autoptr (GPtrArray) decisions = g_ptr_array_new ();
   Counts counts = {.subjects = subjects, .decisions = decisions};
 
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearDispute, one, self->records->disputes)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearDispute, one, self->records->disputes)
     {
       SafeguardYearDisputeJudged judged;
 

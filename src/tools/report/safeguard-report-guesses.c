@@ -51,10 +51,10 @@ safeguard_report_lacks_rows (const SafeguardYearlyReport *self, const char *tabl
 static gboolean
 has_guess (const SafeguardYearRecords *records, const char *kind)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearQuestion, question, records->questions)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearQuestion, question, records->questions)
     if (question->is_about_values && g_str_equal (question->kind, kind))
       return TRUE;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearColumn, column, records->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearColumn, column, records->columns)
     if (column->certainty == SAFEGUARD_YEAR_GUESSED && !column->is_harmless
         && g_str_equal (column->kind, kind))
       return TRUE;
@@ -116,8 +116,8 @@ safeguard_report_list_questions (const SafeguardYearlyReport *self)
   SafeguardListing *listing
       = safeguard_listing_new ("questions", "Questions about the files", columns);
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearQuestion, question,
-                            safeguard_report_get_full_records (self)->questions)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearQuestion, question,
+                           safeguard_report_get_full_records (self)->questions)
     {
       if (question->is_about_total)
         continue;
@@ -138,7 +138,7 @@ safeguard_report_add_guesses (SafeguardYearlyReport *self)
   const SafeguardYearQuestion *first = NULL;
   guint n = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearQuestion, question, records->questions)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearQuestion, question, records->questions)
     if (!question->is_about_total && n++ == 0)
       first = question;
   mark_sections (self, records);

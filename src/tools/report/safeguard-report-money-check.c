@@ -46,7 +46,7 @@ has_several (SafeguardFundParts set)
 static gboolean
 has_money (const SafeguardYearRecords *records, const SafeguardYearFund *fund, guint year)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearEntry, entry, records->entries)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearEntry, entry, records->entries)
     if (safeguard_year_entry_get_year (records, entry) == year)
       return TRUE;
 
@@ -178,8 +178,8 @@ safeguard_report_mark_money (SafeguardYearlyReport *self, const SafeguardYearFun
 {
   g_autoptr (GString) caveat = g_string_new (NULL);
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardReportTable, table,
-                            safeguard_report_find_section (self, "money")->tables)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardReportTable, table,
+                           safeguard_report_find_section (self, "money")->tables)
     mark_table (self, fund, table->listing);
   describe_given (caveat, fund->checks, self->given);
   if (self->unchecked != 0)
@@ -195,8 +195,8 @@ safeguard_report_mark_money (SafeguardYearlyReport *self, const SafeguardYearFun
 static const SafeguardYearQuestion *
 find_question (const SafeguardYearlyReport *self, const SafeguardFundCheck *check)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearQuestion, question,
-                            safeguard_report_get_full_records (self)->questions)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearQuestion, question,
+                           safeguard_report_get_full_records (self)->questions)
     if (question->is_about_total && check->total != NULL && question->at.row == check->total->at.row
         && g_str_equal (question->at.file, check->total->at.file))
       return question;
@@ -252,8 +252,8 @@ safeguard_report_list_ignored_lines (const SafeguardYearlyReport *self)
   static const SafeguardListingColumn columns[] = {{"says", "Problem"}, {NULL}};
   SafeguardListing *listing = safeguard_listing_new ("ignored_lines", "Ignored lines", columns);
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearRemark, remark,
-                            safeguard_report_get_full_records (self)->remarks)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearRemark, remark,
+                           safeguard_report_get_full_records (self)->remarks)
     if (remark->at.file != NULL && safeguard_office_is_mapping (remark->at.file))
       {
         g_autofree char *text = g_strdup_printf ("In %s, %s.", remark->at.file, remark->says);

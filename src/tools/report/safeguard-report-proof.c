@@ -35,7 +35,7 @@ add_nested_files (GHashTable *files, const SafeguardYearRecords *records)
   for (guint i = 0; i < records->meetings->len; i++)
     ADD_FILES (files, SafeguardYearSeat,
                g_array_index (records->meetings, SafeguardYearMeeting, i).seats, agency);
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearCourse, course, records->courses)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearCourse, course, records->courses)
     for (guint j = 0; course->learners != NULL && j < course->learners->len; j++)
       {
         const SafeguardYearLearners *one
@@ -187,7 +187,7 @@ add_section (Reader *self, const SafeguardReportSection *section)
       g_ptr_array_add (self->proof->owned, text);
       g_array_append_val (self->proof->published, entry);
     }
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardReportTable, table, section->tables)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardReportTable, table, section->tables)
     {
       if (table->is_internal)
         continue;
@@ -231,7 +231,7 @@ static void
 write_texts (const GArray *texts, const char *name, SafeguardJson *builder)
 {
   safeguard_json_begin_list (builder, name);
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardReportText, one, texts)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardReportText, one, texts)
     {
       g_autofree char *line = one->basis == NULL ? safeguard_label_to_approval (one->text) : NULL;
 
@@ -266,7 +266,7 @@ safeguard_report_proof_list_published (const SafeguardReportProof *self)
   SafeguardListing *listing
       = safeguard_listing_new ("published", "Text from your files that will be published", columns);
 
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardReportText, one, self->published)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardReportText, one, self->published)
     {
       safeguard_listing_put_text (listing, one->text);
       safeguard_listing_put_text (listing, one->part);
@@ -290,7 +290,7 @@ safeguard_report_proof_list_withheld (const SafeguardReportProof *self)
   SafeguardListing *listing
       = safeguard_listing_new ("withheld", "Labels that need approval", columns);
 
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardReportText, one, self->withheld)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardReportText, one, self->withheld)
     {
       g_autofree char *line = safeguard_label_to_approval (one->text);
 

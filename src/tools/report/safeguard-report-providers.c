@@ -11,7 +11,7 @@
 static gboolean
 has_several_councils (const SafeguardYearRecords *records)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, records->counted)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearStored, stored, records->counted)
     if (stored->result != NULL
         && safeguard_partners_get_councils (
                safeguard_policy_peek_layers (stored->result->context.policy))
@@ -28,7 +28,7 @@ find_shared_titles (const GArray *indicators)
   g_autoptr (GHashTable) firsts = safeguard_name_table_new (SAFEGUARD_NAME_OF_PERSON, NULL, NULL);
   GHashTable *shared = safeguard_name_table_new (SAFEGUARD_NAME_OF_PERSON, NULL, NULL);
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearIndicator, one, indicators)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearIndicator, one, indicators)
     {
       if (one->title == NULL)
         continue;
@@ -56,7 +56,7 @@ safeguard_report_list_providers (const SafeguardYearlyReport *self, const Safegu
   g_autoptr (GHashTable) shared = find_shared_titles (self->records->indicators);
   gboolean is_joint = has_several_councils (self->records);
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearIndicator, one, self->records->indicators)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearIndicator, one, self->records->indicators)
     {
       gboolean is_needed
           = is_joint || (one->title != NULL && g_hash_table_contains (shared, one->title));

@@ -158,7 +158,7 @@ find_section (const SafeguardReportMaking *self, const char *stem)
 
   g_autoptr (GPtrArray) partners = g_ptr_array_new ();
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearAgency, agency, self->records->agencies)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearAgency, agency, self->records->agencies)
     if (agency->is_statutory)
       g_ptr_array_add (partners, (char *)agency->name);
 

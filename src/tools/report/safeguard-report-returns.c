@@ -40,7 +40,7 @@ list_activity (SafeguardYearlyReport *report,
                   : "Figures from the local authority's returns",
       columns, is_internal ? SAFEGUARD_REPORT_INTERNAL : SAFEGUARD_REPORT_CHILDREN);
 
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardActivityRow, row, rows)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardActivityRow, row, rows)
     {
       if (row->by != NULL && !is_internal)
         continue;

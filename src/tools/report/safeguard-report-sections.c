@@ -166,7 +166,7 @@ safeguard_report_has_other_records (const SafeguardYearlyReport *self)
   if (self->records->year == 0 || self->records->year == self->year)
     return FALSE;
   /* Stored records run on from year to year. */
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, self->records->counted)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearStored, stored, self->records->counted)
     if (self->records->columns->len == 0
         && stored->first <= safeguard_financial_year_end ((gint)self->year)
         && stored->last >= safeguard_financial_year_begin ((gint)self->year))

@@ -67,14 +67,14 @@ safeguard_report_add_arrears (const SafeguardReportMaking *self)
 {
   if (safeguard_year_records_withholds (self->records, "fund", NULL))
     return;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, self->records->counted)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearStored, stored, self->records->counted)
     {
       SafeguardFundRuling *fund
           = stored->result != NULL ? safeguard_result_get_fund (stored->result) : NULL;
 
       if (fund == NULL)
         continue;
-      SAFEGUARD_OFFICE_FOREACH (SafeguardPromise, promise, fund->book->accounts)
+      SAFEGUARD_ARRAY_FOREACH (SafeguardPromise, promise, fund->book->accounts)
         add_pledge (self, fund->book, promise);
     }
   if (safeguard_report_find_table (self->report, "arrears") != NULL)
@@ -213,7 +213,7 @@ add_post_holder (const SafeguardReportMaking *self,
 void
 safeguard_report_add_post_holders (const SafeguardReportMaking *self)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, self->records->counted)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearStored, stored, self->records->counted)
     {
       SafeguardTable *posts
           = stored->result != NULL && stored->result->kind == &safeguard_kind_partnership
@@ -275,7 +275,7 @@ add_progress (const SafeguardReportMaking *self, SafeguardTable *table, guint ro
 void
 safeguard_report_add_recommendation_progress (const SafeguardReportMaking *self)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, self->records->counted)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearStored, stored, self->records->counted)
     {
       if (stored->result == NULL || safeguard_stored_process_is_about (stored->result, "child"))
         continue;

@@ -119,12 +119,12 @@ leaves_few (const Shares *self, const Row *row, guint quarter, double whole)
 
   if (isnan (part) || !reveals_exact_part (row, whole))
     return FALSE;
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardReportYearCount, other, self->counts)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardReportYearCount, other, self->counts)
     if (other->is_activity && other->is_last_year == (quarter == 0)
         && (safeguard_report_is_small (fabs (part - other->value))
             || safeguard_report_is_small (whole - part - other->value)))
       return TRUE;
-  SAFEGUARD_OFFICE_FOREACH (const Row, other, self->rows)
+  SAFEGUARD_ARRAY_FOREACH (const Row, other, self->rows)
     {
       double second = other != row ? find_part (other, quarter, whole) : NAN;
 
@@ -217,7 +217,7 @@ reveals_small_number (const Shares *self, const Row *row)
   for (guint i = 0; i < indicators->len; i++)
     if (reveals_with_indicator (self, row, &g_array_index (indicators, SafeguardYearIndicator, i)))
       return TRUE;
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardReportYearCount, count, self->counts)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardReportYearCount, count, self->counts)
     if (!count->is_indicator && reveals_with_year (self, row, count))
       return TRUE;
 

@@ -155,7 +155,7 @@ add_forward_plan (SafeguardPaper *paper, const SafeguardAgenda *agenda)
 {
   const GArray *items = agenda->items[SAFEGUARD_AGENDA_PLAN];
 
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardAgendaItem, item, items)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardAgendaItem, item, items)
     {
       if (is_stored (agenda) && item->title != NULL)
         add_item (paper, item->title, item->who, item->purpose);

@@ -23,7 +23,7 @@ safeguard_year_list_attendance (const SafeguardYearAsked *asked)
   g_autoptr (GArray) all
       = safeguard_year_count_attendance (asked->records, asked->group, start, asked->on);
 
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearTurnout, turnout, all)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearTurnout, turnout, all)
     {
       if (!safeguard_year_asks_owner (asked, turnout->agency)
           || !safeguard_year_asks_group (asked, turnout->group))
@@ -56,7 +56,7 @@ safeguard_year_write_attendance (const SafeguardYearAsked *asked, SafeguardJson 
 
   safeguard_json_set_name (builder, "attendance");
   safeguard_json_begin_object (builder);
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearTurnout, turnout, all)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearTurnout, turnout, all)
     {
       if (!safeguard_year_asks_owner (asked, turnout->agency))
         continue;

@@ -71,7 +71,7 @@ find_warning (SafeguardResult *result)
 static void
 add_ids (const SafeguardYearRecords *records, const GArray *list, GPtrArray *ids[NONE])
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, list)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearStored, stored, list)
     {
       const SafeguardYearStored *counted
           = g_hash_table_lookup (records->results, stored->counted_copy);

@@ -132,7 +132,7 @@ safeguard_year_count_disputes (const SafeguardYearAsked *asked)
   const GArray *disputes = asked->records->disputes;
   guint n_raised = 0, n_open = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearDispute, dispute, disputes)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearDispute, dispute, disputes)
     {
       n_raised += is_of_year (asked, dispute) ? 1 : 0;
       if (safeguard_year_asks_for_dispute (asked, dispute) && dispute->raised <= asked->on

@@ -129,7 +129,7 @@ safeguard_year_write_faults (const SafeguardYearAsked *asked, SafeguardJson *bui
     }
   safeguard_json_end_array (builder);
   safeguard_json_begin_list (builder, "sources");
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearSource, source, records->sources)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearSource, source, records->sources)
     {
       begin_placed (builder, &source->at);
       safeguard_json_add_text (builder, "kind", source->kind);
@@ -143,7 +143,7 @@ safeguard_year_write_faults (const SafeguardYearAsked *asked, SafeguardJson *bui
   safeguard_json_add_integer (builder, "other_files", records->n_other_files);
   safeguard_json_add_text (builder, "not_used", records->not_used);
   safeguard_json_begin_list (builder, "not_read");
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearOmission, omission, records->omissions)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearOmission, omission, records->omissions)
     {
       begin_placed (builder, &omission->at);
       safeguard_json_add_text (builder, "reason", omission->reason);

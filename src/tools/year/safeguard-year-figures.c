@@ -15,7 +15,7 @@ select_indicators (const SafeguardYearAsked *asked)
 {
   GPtrArray *indicators = g_ptr_array_new ();
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearIndicator, indicator, asked->records->indicators)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearIndicator, indicator, asked->records->indicators)
     if (safeguard_year_asks_owner (asked, indicator->agency))
       g_ptr_array_add (indicators, indicator);
 

@@ -143,7 +143,7 @@ drop_early_totals (SafeguardYearRecords *records, SafeguardDayNumber on)
 {
   guint n_kept = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardFinanceTotal, total, records->finance_totals)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardFinanceTotal, total, records->finance_totals)
     if (on >= safeguard_financial_year_end ((gint)total->year))
       g_array_index (records->finance_totals, SafeguardFinanceTotal, n_kept++) = *total;
     else
@@ -193,11 +193,11 @@ safeguard_year_apply_totals (SafeguardYearRecords *records, SafeguardDayNumber o
   g_autoptr (GHashTable) settled = g_hash_table_new (NULL, NULL);
   guint n_kept = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardFinanceTotal, total, records->finance_totals)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardFinanceTotal, total, records->finance_totals)
     if (!g_hash_table_contains (settled, GUINT_TO_POINTER (total->year)))
       g_hash_table_insert (settled, GUINT_TO_POINTER (total->year),
                            GUINT_TO_POINTER (find_settled (records, total->year)));
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearQuestion, question, records->questions)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearQuestion, question, records->questions)
     if (!is_settled (question, settled))
       g_array_index (records->questions, SafeguardYearQuestion, n_kept++) = *question;
   g_array_set_size (records->questions, n_kept);

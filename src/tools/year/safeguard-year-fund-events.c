@@ -38,7 +38,7 @@ name_income (const char *purpose)
 static void
 write_reversed (const Events *self, const GArray *sums, const char *type, const char *suffix)
 {
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearSum, sum, sums)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearSum, sum, sums)
     {
       g_autofree char *name = g_strconcat (sum->name, suffix, (char *)NULL);
 
@@ -52,19 +52,19 @@ write_events (const Events *self, const SafeguardYearFund *fund, gint year)
   g_autofree char *previous = safeguard_financial_year_to_text (year - 1);
 
   write_event (self, "carried-forward", "year", previous, fund->brought_forward);
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearSum, sum, fund->contributions)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearSum, sum, fund->contributions)
     {
       if (sum->agency != NULL && sum->agency->has_agreed && !fund->hides_payments)
         write_event (self, "pledged", "from", sum->name, sum->agency->agreed);
       write_event (self, "received", "from", sum->name, MAX (sum->pence, 0));
     }
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearSum, sum, fund->income)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearSum, sum, fund->income)
     {
       g_autofree char *name = name_income (sum->name);
 
       write_event (self, "received", "heading", name, MAX (sum->pence, 0));
     }
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearSum, sum, fund->spending)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearSum, sum, fund->spending)
     write_event (self, "spent", "heading", sum->name, MAX (sum->pence, 0));
   write_reversed (self, fund->contributions, "spent", " (repaid)");
   write_reversed (self, fund->income, "spent", " (repaid)");
@@ -94,7 +94,7 @@ write_budgets (const Events *self, const SafeguardYearRecords *records, guint ye
 {
   g_autoptr (GTree) totals = g_tree_new_full (compare_purposes, NULL, NULL, NULL);
 
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearBudget, one, records->budgets)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearBudget, one, records->budgets)
     {
       if ((one->year != 0 ? one->year : records->year) != year)
         continue;

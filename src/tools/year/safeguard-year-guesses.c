@@ -157,7 +157,7 @@ add_tables (Index *self, const SafeguardYearRecords *records)
 {
   GArray *tables = self->tables;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearColumn, column, records->columns)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearColumn, column, records->columns)
     {
       if (tables->len == 0
           || compare_rows (&g_array_index (tables, Table, tables->len - 1), &column->at) != 0)
@@ -181,7 +181,7 @@ add_questions (Index *self, const SafeguardYearRecords *records)
   g_autoptr (GHashTable) asked_of_all = g_hash_table_new (g_str_hash, g_str_equal);
   SafeguardYearGuess guess = {"a question about these records is unanswered", TRUE};
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearQuestion, question, records->questions)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearQuestion, question, records->questions)
     {
       if (question->kind == NULL || is_at_guessed_heading (self, &question->at))
         continue;
@@ -190,7 +190,7 @@ add_questions (Index *self, const SafeguardYearRecords *records)
         g_hash_table_add (asked_of_all, (gpointer)question->kind);
       add_to_kind (self, question->kind, guess);
     }
-  SAFEGUARD_OFFICE_FOREACH (Table, table, self->tables)
+  SAFEGUARD_ARRAY_FOREACH (Table, table, self->tables)
     if (g_hash_table_contains (asked, table->kind))
       {
         table->has_question |= g_hash_table_contains (asked_of_all, table->kind);
@@ -226,7 +226,7 @@ needs_cell (const Table *table, const SafeguardCellPlace *at)
 static void
 add_lost_cells (Index *self, const SafeguardYearRecords *records)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearRemark, remark, records->remarks)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearRemark, remark, records->remarks)
     {
       Table *table = remark->is_lost_cell ? (Table *)find_table (self, &remark->at) : NULL;
 
@@ -248,7 +248,7 @@ add_lost_cells (Index *self, const SafeguardYearRecords *records)
 static void
 add_unclear_meetings (Index *self, const SafeguardYearRecords *records)
 {
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, records->meetings)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearMeeting, meeting, records->meetings)
     {
       if (!meeting->may_hide_absence)
         continue;
@@ -483,10 +483,10 @@ safeguard_year_are_actions_understood (const SafeguardYearRecords *records)
   if (g_hash_table_contains (self->kinds, "actions")
       || safeguard_year_records_lack_columns (records, "actions", due))
     return FALSE;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearOmission, omission, records->omissions)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearOmission, omission, records->omissions)
     if (omission->may_hide)
       return FALSE;
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearRemark, remark, records->remarks)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearRemark, remark, records->remarks)
     {
       const Table *table = remark->may_hide ? find_table (self, &remark->at) : NULL;
 

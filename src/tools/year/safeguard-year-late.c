@@ -29,7 +29,7 @@ add_duties (const SafeguardYearAsked *asked, GArray *all, GHashTable *seen)
   g_autoptr (GArray) ruled = safeguard_year_find_owed (asked);
   gboolean is_repeat = g_hash_table_size (seen) > 0;
 
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearOwed, one, ruled)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearOwed, one, ruled)
     {
       Owed owed = {one->kind,          one->ref, one->what,
                    one->owner,         NULL,     NULL,
@@ -75,7 +75,7 @@ find_owed (const SafeguardYearAsked *asked)
                 (Owed){"action", action->ref, action->title, NULL, action->group, action,
                        action->due, &action->at});
     }
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearAudit, audit, records->audits)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearAudit, audit, records->audits)
     {
       gboolean is_done = safeguard_year_has_come (audit->done, asked->on)
                          && !safeguard_year_is_guessed (records, &audit->at, "done");
@@ -88,7 +88,7 @@ find_owed (const SafeguardYearAsked *asked)
                          is_done || audit->planned == 0 ? audit->report_due : audit->planned,
                          &audit->at});
     }
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearPolicy, policy, records->policies)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearPolicy, policy, records->policies)
     if (policy->agreed <= asked->on && !safeguard_year_has_come (policy->reviewed, asked->on)
         && safeguard_year_shares_work (asked, policy->group))
       add_owed (asked, all,
@@ -100,7 +100,7 @@ find_owed (const SafeguardYearAsked *asked)
   if (records->incidents != asked->records->incidents
       || records->disputes != asked->records->disputes)
     add_duties (&cautious, all, seen);
-  SAFEGUARD_OFFICE_FOREACH (Owed, owed, all)
+  SAFEGUARD_ARRAY_FOREACH (Owed, owed, all)
     owed->is_uncertain = owed->action != NULL
                              ? safeguard_year_action_is_uncertain (records, owed->action, asked->on)
                              : safeguard_year_find_guess (records, owed->at).decides;
@@ -127,7 +127,7 @@ safeguard_year_list_late (const SafeguardYearAsked *asked)
       = safeguard_listing_new ("late", "Overdue or due within four weeks", columns);
   g_autoptr (GArray) all = find_owed (asked);
 
-  SAFEGUARD_OFFICE_FOREACH (const Owed, owed, all)
+  SAFEGUARD_ARRAY_FOREACH (const Owed, owed, all)
     {
       gboolean is_action = owed->action != NULL;
       g_autofree char *owners
@@ -159,7 +159,7 @@ safeguard_year_get_due_statuses (const SafeguardYearAsked *asked)
   g_autoptr (GArray) all = find_owed (asked);
   GArray *statuses = g_array_sized_new (FALSE, FALSE, sizeof (SafeguardYearDueStatus), all->len);
 
-  SAFEGUARD_OFFICE_FOREACH (const Owed, owed, all)
+  SAFEGUARD_ARRAY_FOREACH (const Owed, owed, all)
     {
       SafeguardYearDueStatus status
           = {owed->action != NULL, owed->due < asked->on, owed->is_uncertain};
@@ -234,13 +234,13 @@ summarise_incidents (const GArray *all, SafeguardDayNumber on, GPtrArray *lines)
   g_autoptr (GPtrArray) texts = g_ptr_array_new_with_free_func (g_free);
   const Owed *lead = NULL;
 
-  SAFEGUARD_OFFICE_FOREACH (const Owed, owed, all)
+  SAFEGUARD_ARRAY_FOREACH (const Owed, owed, all)
     if (owed->is_urgent && owed->due < on
         && (lead == NULL || (lead->is_uncertain && !owed->is_uncertain)))
       lead = owed;
   /* Overdue steps come first, and then those that are urgent. */
   for (int rank = 3; rank >= 0; rank--)
-    SAFEGUARD_OFFICE_FOREACH (const Owed, owed, all)
+    SAFEGUARD_ARRAY_FOREACH (const Owed, owed, all)
       if (owed != lead && is_incident (owed) && rank == (owed->due < on ? 2 : 0) + owed->is_urgent)
         g_ptr_array_add (texts, describe_incident (owed, on));
   safeguard_year_report_some (
@@ -271,7 +271,7 @@ safeguard_year_report_late (const SafeguardYearAsked *asked, GPtrArray *urgent, 
       g_autoptr (GHashTable) named
           = g_hash_table_new (NULL, NULL); /* a record can have many steps */
 
-      SAFEGUARD_OFFICE_FOREACH (const Owed, owed, all)
+      SAFEGUARD_ARRAY_FOREACH (const Owed, owed, all)
         if (owed->action == NULL && !is_incident (owed)
             && list == (owed->due < asked->on ? 0u : 2u) + (owed->is_uncertain ? 1u : 0u)
             && (owed->ref == NULL || g_hash_table_add (named, (gpointer)owed->at)))

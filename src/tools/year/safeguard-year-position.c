@@ -136,7 +136,7 @@ safeguard_year_count_attendance (const SafeguardYearRecords *records,
     find_rank (agencies, g_array_index (records->agencies, SafeguardYearAgency, i).name);
   for (guint i = 0; i < records->groups->len; i++)
     find_rank (groups, g_array_index (records->groups, SafeguardYearGroup, i).name);
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearMeeting, meeting, records->meetings)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearMeeting, meeting, records->meetings)
     if (!meeting->is_cancelled && meeting->day >= from && meeting->day <= to
         && (group == NULL || g_strcmp0 (group, meeting->group) == 0))
       count_meeting (&count, meeting);
@@ -158,7 +158,7 @@ safeguard_year_find_start (const SafeguardYearRecords *records, SafeguardDayNumb
   SafeguardDayNumber last_held = 0;
   gboolean is_stored = FALSE;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, records->meetings)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearMeeting, meeting, records->meetings)
     if (meeting->day <= on && meeting->day > last_held && meeting->seats != NULL
         && meeting->seats->len > 0)
       {

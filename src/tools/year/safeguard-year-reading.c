@@ -25,7 +25,7 @@ safeguard_year_list_sources (const SafeguardYearRecords *records)
                                                    {NULL}};
   SafeguardListing *listing = safeguard_listing_new ("sources", "Tables read", columns);
 
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearSource, source, records->sources)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearSource, source, records->sources)
     {
       safeguard_listing_put_text (listing, source->kind);
       safeguard_listing_put_count (listing, source->n_records);

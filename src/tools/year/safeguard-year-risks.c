@@ -55,7 +55,7 @@ safeguard_year_score_risks (const SafeguardYearAsked *asked)
    * once. */
   g_autoptr (GHashTable) known = g_hash_table_new (g_str_hash, g_str_equal);
 
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearRisk, risk, asked->records->risks)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearRisk, risk, asked->records->risks)
     {
       const char *group = risk->group != NULL ? risk->group : "";
       guint before = GPOINTER_TO_UINT (g_hash_table_lookup (known, group));
@@ -157,7 +157,7 @@ safeguard_year_list_risks (const SafeguardYearAsked *asked)
   SafeguardListing *listing = safeguard_listing_new ("risks", "Open risks", columns);
   g_autoptr (GArray) all = safeguard_year_score_listed_risks (asked);
 
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearScored, scored, all)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearScored, scored, all)
     {
       const SafeguardYearRisk *risk = scored->risk;
       g_autofree char *state = describe_state (scored);
@@ -208,7 +208,7 @@ write_above (const SafeguardYearAsked *asked, const GArray *all, SafeguardJson *
 
   for (guint i = 0; i < groups->len; i++)
     g_hash_table_insert (above, groups->pdata[i], g_ptr_array_new ());
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearScored, scored, all)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearScored, scored, all)
     if (scored->is_above && scored->risk->group != NULL)
       g_ptr_array_add (g_hash_table_lookup (above, scored->risk->group), scored);
   safeguard_json_set_name (builder, "above_the_limit");
@@ -252,7 +252,7 @@ safeguard_year_write_risks (const SafeguardYearAsked *asked, SafeguardJson *buil
   write_above (asked, all, builder);
   g_array_sort (all, compare_places);
   safeguard_json_begin_list (builder, "typed_score_differs");
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearScored, scored, all)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearScored, scored, all)
     {
       if (is_mistyped (scored))
         write_numbers (builder, scored, "typed", scored->risk->typed_score, "worked_out",
@@ -276,7 +276,7 @@ safeguard_year_report_risks (const SafeguardYearAsked *asked, GPtrArray *lines)
   g_autoptr (GPtrArray) unjudged = g_ptr_array_new ();
   g_autoptr (GPtrArray) unlimited = g_ptr_array_new_with_free_func (g_free);
 
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearScored, scored, all)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearScored, scored, all)
     {
       if (scored->is_above)
         g_ptr_array_add (above,

@@ -68,7 +68,7 @@ add_meeting (const Group *group,
 
   if (meeting->day > group->asked->on)
     return safeguard_year_append_event (record, "planned", meeting->day, NULL, NULL, error);
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearSeat, seat, meeting->seats)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearSeat, seat, meeting->seats)
     if (g_strcmp0 (seat->agency, agency) == 0)
       return safeguard_year_append_event (
           record, "held", meeting->day, write_present,
@@ -176,7 +176,7 @@ put_group (SafeguardListing *listing, Group *group)
   g_autoptr (GPtrArray) meetings = g_ptr_array_new ();
   g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, all)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearMeeting, meeting, all)
     if (!meeting->is_cancelled && meeting->day >= group->from && meeting->day <= group->to
         && g_strcmp0 (meeting->group, group->group) == 0)
       g_ptr_array_add (meetings, meeting);

@@ -209,7 +209,7 @@ safeguard_year_list_decisions (const SafeguardYearAsked *asked)
   SafeguardListing *listing = safeguard_listing_new ("decisions", "Decisions and votes", columns);
   const GArray *decisions = asked->records->decisions;
 
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearDecision, decision, decisions)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearDecision, decision, decisions)
     {
       if (decision->day > asked->on
           || (asked->group != NULL && g_strcmp0 (asked->group, decision->group) != 0))

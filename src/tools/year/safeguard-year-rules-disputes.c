@@ -161,7 +161,7 @@ safeguard_year_list_disputes (const SafeguardYearAsked *asked)
   SafeguardListing *listing = safeguard_listing_new ("disputes", "Disputes", columns);
   const GArray *disputes = asked->records->disputes;
 
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearDispute, dispute, disputes)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearDispute, dispute, disputes)
     {
       gboolean is_open = dispute->settled == 0 || dispute->settled > asked->on;
       SafeguardYearDisputeJudged judged;
@@ -209,7 +209,7 @@ safeguard_year_add_due_disputes (const SafeguardYearAsked *asked, GArray *owed)
 {
   const GArray *disputes = asked->records->disputes;
 
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearDispute, dispute, disputes)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearDispute, dispute, disputes)
     {
       SafeguardYearDisputeJudged judged;
 

@@ -98,7 +98,7 @@ find_group (const Duties *self, const char *id)
 
       if (body->meets == NULL || !g_strv_contains ((const char *const *)body->meets, id))
         continue;
-      SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, self->asked->records->meetings)
+      SAFEGUARD_ARRAY_FOREACH (SafeguardYearMeeting, meeting, self->asked->records->meetings)
         if (g_strcmp0 (meeting->body, body->id) == 0)
           return meeting->group;
     }
@@ -129,14 +129,14 @@ add_meetings (const Duties *self,
   GHashTableIter each;
   gpointer day;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, self->asked->records->meetings)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearMeeting, meeting, self->asked->records->meetings)
     if (meeting->day > SAFEGUARD_SOME_DAY && g_strcmp0 (meeting->group, group) == 0
         && safeguard_year_meeting_was_held (meeting, self->asked->on))
       {
         g_hash_table_add (days, GUINT_TO_POINTER (meeting->day));
         g_hash_table_add (held, GUINT_TO_POINTER (meeting->day));
       }
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, self->asked->records->counted)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearStored, stored, self->asked->records->counted)
     {
       const GPtrArray *items = get_items (self->asked, stored);
 
@@ -245,7 +245,7 @@ add_duty (Duties *self, SafeguardClock *assessed)
 
   if (is_past)
     return;
-  SAFEGUARD_OFFICE_FOREACH (Recorded, one, self->recorded)
+  SAFEGUARD_ARRAY_FOREACH (Recorded, one, self->recorded)
     duty.is_dated_by_record |= g_str_equal (one->id, clock->rule->id) && !is_only_named (one);
   duty.clock = g_steal_pointer (&clock);
   g_array_append_val (self->duties, duty);
@@ -277,7 +277,7 @@ find_duties (const SafeguardYearAsked *asked)
                  .recorded = g_array_new (FALSE, FALSE, sizeof (Recorded))};
 
   g_array_set_clear_func (self.duties, clear_duty);
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, asked->records->counted)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearStored, stored, asked->records->counted)
     add_recorded (&self, stored);
   if (self.policy != NULL)
     self.governance = safeguard_policy_get_governance (self.policy, NULL);
@@ -300,7 +300,7 @@ find_duties (const SafeguardYearAsked *asked)
 static const Duty *
 find_duty (const Duties *self, const char *id)
 {
-  SAFEGUARD_OFFICE_FOREACH (Duty, duty, self->duties)
+  SAFEGUARD_ARRAY_FOREACH (Duty, duty, self->duties)
     if (g_str_equal (duty->clock->rule->id, id))
       return duty;
 
@@ -317,7 +317,7 @@ find_first_judged (const Duties *self, const Duty *duty)
   const SafeguardRepeats *repeats = &duty->clock->rule->repeats;
   SafeguardDayNumber first = self->asked->on;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, self->asked->records->meetings)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearMeeting, meeting, self->asked->records->meetings)
     if (meeting->day > SAFEGUARD_SOME_DAY && g_strcmp0 (meeting->group, duty->group) == 0)
       first = MIN (first, meeting->day);
 
@@ -356,7 +356,7 @@ safeguard_year_list_missed_meetings (const SafeguardYearAsked *asked, SafeguardD
 
   g_auto (Duties) all = find_duties (asked);
 
-  SAFEGUARD_OFFICE_FOREACH (Duty, duty, all.duties)
+  SAFEGUARD_ARRAY_FOREACH (Duty, duty, all.duties)
     {
       g_auto (SafeguardRounds) rounds = {0};
 
@@ -407,7 +407,7 @@ put_missed (const Duties *self,
 
   count_missed (self, duty, 0, &rounds);
   if (rounds.missed != NULL)
-    SAFEGUARD_OFFICE_FOREACH (SafeguardDayNumber, due, rounds.missed)
+    SAFEGUARD_ARRAY_FOREACH (SafeguardDayNumber, due, rounds.missed)
       if (*due != listed)
         put_row (listing, duty, *due, duty->is_assumed ? "May have been missed" : "Missed");
 }
@@ -454,9 +454,9 @@ safeguard_year_list_duties (const SafeguardYearAsked *asked)
   SafeguardListing *listing = safeguard_listing_new ("duties", "Duties during the year", columns);
   g_auto (Duties) all = find_duties (asked);
 
-  SAFEGUARD_OFFICE_FOREACH (Recorded, one, all.recorded)
+  SAFEGUARD_ARRAY_FOREACH (Recorded, one, all.recorded)
     put_recorded (&all, one, listing);
-  SAFEGUARD_OFFICE_FOREACH (Duty, duty, all.duties)
+  SAFEGUARD_ARRAY_FOREACH (Duty, duty, all.duties)
     {
       if (!duty->is_asked_for || duty->is_dated_by_record)
         continue;
@@ -476,7 +476,7 @@ safeguard_year_add_due_duties (const SafeguardYearAsked *asked, GArray *owed)
 {
   g_auto (Duties) all = find_duties (asked);
 
-  SAFEGUARD_OFFICE_FOREACH (Duty, duty, all.duties)
+  SAFEGUARD_ARRAY_FOREACH (Duty, duty, all.duties)
     if (duty->is_asked_for && !duty->is_dated_by_record && !duty->is_assumed)
       safeguard_year_add_due_step (
           owed,

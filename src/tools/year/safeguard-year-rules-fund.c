@@ -74,7 +74,7 @@ enter (SafeguardListing *listing,
 {
   gboolean is_spent = kind == SAFEGUARD_ENTRY_SPENDING;
 
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearSum, sum, sums)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearSum, sum, sums)
     {
       Payment payment = {sum->pence};
       g_autoptr (GError) error = NULL;

@@ -74,7 +74,7 @@ add_who_may_have_come (Draft *draft,
   gboolean has_stranger = FALSE;
 
   for (guint came = 0; came < 2; came++)
-    SAFEGUARD_OFFICE_FOREACH (const SafeguardYearSeat, seat, meeting->seats)
+    SAFEGUARD_ARRAY_FOREACH (const SafeguardYearSeat, seat, meeting->seats)
       {
         const char *actor = safeguard_year_find_actor (governance, seat->agency);
 
@@ -146,7 +146,7 @@ has_unknown_partner (const SafeguardYearRecords *records,
                      SafeguardGovernance *governance,
                      const SafeguardYearMeeting *meeting)
 {
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearSeat, seat, meeting->seats)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearSeat, seat, meeting->seats)
     if (seat->presence >= SAFEGUARD_YEAR_PRESENCE_DEPUTY
         && safeguard_year_find_actor (governance, seat->agency) == NULL
         && safeguard_year_is_statutory (records, seat->agency))
@@ -236,7 +236,7 @@ put_meeting (SafeguardListing *listing,
   SafeguardQuorate quorate = judge (asked, meeting, &is_suggested, &error);
   gint64 expected = meeting->seats->len, present = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearSeat, seat, meeting->seats)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearSeat, seat, meeting->seats)
     {
       if (seat->presence >= SAFEGUARD_YEAR_PRESENCE_DEPUTY)
         present++;
@@ -276,7 +276,7 @@ safeguard_year_list_meetings (const SafeguardYearAsked *asked)
   SafeguardListing *listing = safeguard_listing_new ("meetings", "Meetings held", columns);
   const GArray *meetings = asked->records->meetings;
 
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearMeeting, meeting, meetings)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearMeeting, meeting, meetings)
     if (meeting->day > SAFEGUARD_SOME_DAY && safeguard_year_meeting_was_held (meeting, asked->on)
         && (asked->group == NULL || g_strcmp0 (asked->group, meeting->group) == 0))
       put_meeting (listing, asked, meeting);

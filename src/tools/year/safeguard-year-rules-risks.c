@@ -46,7 +46,7 @@ safeguard_year_list_limits (const SafeguardYearAsked *asked)
   SafeguardListing *listing = safeguard_listing_new ("limits", "Risk limits", columns);
   const GArray *groups = asked->records->groups;
 
-  SAFEGUARD_OFFICE_FOREACH (const SafeguardYearGroup, group, groups)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearGroup, group, groups)
     {
       const char *to;
       int of_area = safeguard_year_find_area_limit (asked, group->name, &to);

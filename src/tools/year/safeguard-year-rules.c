@@ -34,7 +34,7 @@ safeguard_year_ask_about_meetings (const SafeguardYearAsked *asked)
   SafeguardYearAsked own = *asked;
   SafeguardDayNumber last = 0;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearMeeting, meeting, asked->records->meetings)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearMeeting, meeting, asked->records->meetings)
     if (asked->area == NULL && meeting->record != NULL && meeting->day > last
         && meeting->day <= asked->on)
       {

@@ -131,7 +131,7 @@ safeguard_year_total_events (const SafeguardYearRecords *records, SafeguardDayNu
   GPtrArray *totals = g_ptr_array_new_with_free_func (free_event_total);
   const SafeguardTypedEntries *entries;
 
-  SAFEGUARD_OFFICE_FOREACH (SafeguardYearStored, stored, records->counted)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearStored, stored, records->counted)
     for (guint i = 0; stored->result != NULL
                       && (entries = safeguard_typed_entries_get (stored->result, i)) != NULL;
          i++)
