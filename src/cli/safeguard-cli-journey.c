@@ -169,6 +169,21 @@ print_doubts (JsonObject *answer, SafeguardPage *page)
   safeguard_page_more (page, n > A_FEW ? n - A_FEW : 0, "to check (see --explain)");
 }
 
+/* The advice may be wrong if a step is not recorded or an event was left out. So a short terminal
+ * never cuts those lines. */
+static void
+print_checks (JsonObject *answer, SafeguardPage *page)
+{
+  print_late (safeguard_json_object (answer, "result"), page);
+
+  gsize before_checks = page->text->len;
+
+  print_unknown (safeguard_json_object (answer, "result"), page);
+  print_doubts (answer, page);
+  if (page->text->len > before_checks && safeguard_page_is_on_short_terminal (page))
+    page->n_advice_lines = safeguard_page_count_lines (page, 0);
+}
+
 /* The events of a note take the place of the chronology. */
 static void
 print_rest_of_note (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
@@ -182,9 +197,7 @@ print_rest_of_note (SafeguardCommand *command, JsonObject *answer, SafeguardPage
 
       safeguard_page_heading (page, heading);
     }
-  print_late (result, page);
-  print_unknown (result, page);
-  print_doubts (answer, page);
+  print_checks (answer, page);
   if (command->explain)
     print_levels (result, "levels", G_MAXUINT, page);
   safeguard_cli_print_rest (command, answer, page);
@@ -203,15 +216,7 @@ print_rest (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   g_autofree char *heading = head (result);
 
   safeguard_page_heading (page, heading);
-  print_late (result, page);
-  print_unknown (result, page);
-
-  gsize before_doubts = page->text->len;
-
-  print_doubts (answer, page);
-  /* The advice may be wrong if an event was left out, so these are never cut. */
-  if (page->text->len > before_doubts && safeguard_page_is_on_short_terminal (page))
-    page->n_advice_lines = safeguard_page_count_lines (page, 0);
+  print_checks (answer, page);
   print_levels (result, "levels", command->explain ? G_MAXUINT : MAX_LEVELS, page);
   if (command->explain)
     print_levels (result, "episodes", G_MAXUINT, page);

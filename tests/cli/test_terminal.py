@@ -98,6 +98,14 @@ class Terminal(CommandTest):
         lines = self.lines_on_small_terminal(*self.write_journey({'type': 'core-group-held', 'at': '2027-06-01'}))
         self.assertIn('  check ', [line[:8] for line in lines])
 
+    def test_a_journey_keeps_a_step_that_is_not_recorded(self):
+        events = [{'type': name, 'at': f'2026-10-{day}'} for name, day in (
+            ('referral-received', '03'), ('strategy-discussion', '10'), ('section-47-enquiry-completed', '24'))]
+        arguments = ('journey', self.file('j.json', json.dumps({'id': 'c-1', 'events': events})), '--at', '2027-01-04')
+        kept = ' '.join(self.text(*arguments).split('Chronology')[0].split())
+        self.assertIn(' not known ', kept)
+        self.assertIn(kept, ' '.join(' '.join(self.lines_on_small_terminal(*arguments)).split()))
+
     def test_the_heading_of_the_questions_is_cut_with_the_first_question(self):
         self.text('new', 'concern', 'c2.json', '--area', 'stockport')
         self.text('add', 'c2.json', 'facts', 'at=2026-12-01', 'record-keeper=teacher', 'abuse=yes')
