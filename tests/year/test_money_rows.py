@@ -75,13 +75,15 @@ class Credits(Case):
     def test_the_columns_still_add_up_to_their_totals(self):
         self.check_certain(self.ledger('27/05/2026,Training,Credit note,,400\n,Total,,2340,22150'), (0, 21750, 7340))
 
-    def test_a_partners_payment_for_one_purpose_is_not_a_refund(self):
-        for party, expected in (('ICB', (0, 22150, 7740)), ('Kent Police', (0, 22150, 7740)),
-                                ('ICB refund', (0, 21750, 7340)), ('', (0, 21750, 7340))):
+    def test_an_agency_refunds_only_if_it_was_paid_or_says_so(self):
+        income, refund = (0, 22150, 7740), (0, 21750, 7340)
+        for party, expected in (('ICB', income), ('Kent Police', income), ('Police and Crime Commissioner', income),
+                                ('Probation', income), ('Cafcass', income), ('NHS Foundation Trust', income),
+                                ('ICB refund', refund), ('Kent County Council', refund), ('', refund)):
             with self.subTest(party):
                 self.check_certain({'ledger.csv': 'Date,Payee,Category,Debit,Credit\n'
                                                   '30/04/2026,Police,Contribution,,21750\n'
-                                                  '06/05/2026,Oak Hall,Training,7740,\n'
+                                                  '06/05/2026,Kent County Council,Training,7740,\n'
                                                   f'27/05/2026,{party},Training,,400\n'}, expected)
 
     def test_income_stays_income(self):

@@ -10,6 +10,7 @@ typedef struct
 {
   GHashTable *signs;    /* from a table to its Signs */
   GHashTable *spent_on; /* from each purpose for which money went out to the pence, as a double */
+  GHashTable *payees;   /* the keys of the parties that were paid for any of those */
   /* Each row is read several times, so these keep what its words mean. */
   GHashTable *topics; /* from a table, and then a row's cells, to its Topics */
   GHashTable *sides;  /* from the address of a heading or title to its SafeguardBudgetSide */
@@ -325,6 +326,8 @@ read_amount (const SafeguardOfficeLine *line,
       if (spent == NULL)
         g_hash_table_insert (reading->spent_on, (gpointer)purpose, spent = g_new0 (double, 1));
       *spent += (double)*pence;
+      g_hash_table_add (reading->payees, (gpointer)safeguard_office_key (
+                                             line->office, safeguard_office_get (line, "party")));
     }
 
   return field;
@@ -367,15 +370,15 @@ describe_row (const SafeguardOfficeLine *line, SafeguardMoneyRow *row, gpointer 
     row->label = SAFEGUARD_LABEL_OPENING;
 }
 
+/* An agency may pay towards one purpose, such as staffing. It can refund only if it was paid. */
 static gboolean
-is_from_partner (const SafeguardOfficeLine *line)
+is_from_unpaid_agency (const SafeguardOfficeLine *line, const Reading *reading)
 {
-  g_autoptr (SafeguardOrganisation) who
-      = safeguard_organisation_resolve (NULL, safeguard_office_get (line, "party"));
+  const char *party = safeguard_office_get (line, "party");
+  g_autoptr (SafeguardOrganisation) who = safeguard_organisation_resolve (NULL, party);
 
-  return safeguard_organisation_is_kind (who, SAFEGUARD_ROLE_COUNCIL)
-         || safeguard_organisation_is_kind (who, SAFEGUARD_ROLE_HEALTH)
-         || safeguard_organisation_is_kind (who, SAFEGUARD_ROLE_POLICE);
+  return who->kind != NULL
+         && !g_hash_table_contains (reading->payees, safeguard_office_key (line->office, party));
 }
 
 /* Whether @pence that came in are a refund of spending. A column headed "Credit" has those as well
@@ -384,9 +387,9 @@ static gboolean
 is_credited_refund (const SafeguardOfficeLine *line, const Reading *reading, gint64 pence)
 {
   const double *spent = find_spent (line, reading);
-  /* A partner may pay towards one purpose, such as staffing. */
   gboolean reverses_spending = spent != NULL && (double)pence <= *spent
-                               && !mentions (line, reading, EARNINGS) && !is_from_partner (line);
+                               && !mentions (line, reading, EARNINGS)
+                               && !is_from_unpaid_agency (line, reading);
 
   return pence > 0 && (mentions (line, reading, REFUND) || reverses_spending)
          && line->row->opens_on == 0 && !mentions (line, reading, CONTRIBUTION | BROUGHT_FORWARD)
@@ -552,7 +555,8 @@ safeguard_office_read_fund (SafeguardOffice *self)
   g_autoptr (GHashTable) topics
       = g_hash_table_new_full (NULL, NULL, NULL, (GDestroyNotify)g_hash_table_unref);
   g_autoptr (GHashTable) sides = g_hash_table_new (NULL, NULL);
-  Reading reading = {signs, spent_on, topics, sides};
+  g_autoptr (GHashTable) payees = g_hash_table_new (NULL, NULL);
+  Reading reading = {signs, spent_on, payees, topics, sides};
 
   select_rows (self, &reading);
   for (guint i = 0; i < self->tables->len; i++)
