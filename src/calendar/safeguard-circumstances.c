@@ -74,7 +74,8 @@ safeguard_circumstances_had_happened (const SafeguardCircumstances *self,
   if (self->at == G_MININT64)
     return TRUE;
 
-  return safeguard_moment_start (moment) <= self->at;
+  return (moment->has_time ? moment->instant : safeguard_day_number_to_instant (moment->day))
+         <= self->at;
 }
 
 static gboolean

@@ -278,7 +278,7 @@ safeguard_clock_find_last_change (const SafeguardClock *self, gint64 *out)
     change = g_array_index (pauses, SafeguardPause, pauses->len - 1).from;
   else
     return FALSE;
-  *out = safeguard_moment_start (&change);
+  *out = change.has_time ? change.instant : safeguard_day_number_to_instant (change.day);
 
   return TRUE;
 }

@@ -137,7 +137,7 @@ add_hours (const SafeguardTimescaleRule *rule,
   if (!safeguard_calendar_check (calendar, start->day, error))
     return FALSE;
 
-  gint64 earliest = safeguard_moment_start (start);
+  gint64 earliest = start->has_time ? start->instant : safeguard_day_number_to_instant (start->day);
 
   /* A later round keeps the range of the round before it. */
   out->range += safeguard_moment_end (start) - earliest;

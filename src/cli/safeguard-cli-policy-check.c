@@ -229,6 +229,7 @@ add_folder (GPtrArray *files, const char *path)
   g_ptr_array_extend_and_steal (files, g_steal_pointer (&found));
 }
 
+/* A glob names the scenarios beside their packs, which are the same pack. */
 static GPtrArray *
 files_of (char **arguments)
 {

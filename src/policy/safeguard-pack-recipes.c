@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-pack-recipes-private.h"
 
-#include "safeguard-catalogue-private.h"
+#include "safeguard-compare-private.h"
 #include "safeguard-error-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-json-private.h"

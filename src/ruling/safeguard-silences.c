@@ -55,8 +55,7 @@ safeguard_silences_compile (SafeguardLayers *layers,
 
       Silence *silence = g_new0 (Silence, 1);
       silence->id = g_strdup (rule->id);
-      silence->when
-          = when != NULL ? safeguard_table_compile_condition (vocabulary, when, log) : NULL;
+      silence->when = safeguard_table_compile_condition (vocabulary, when, log);
       g_ptr_array_add (self->silences, silence);
     }
 

@@ -5,7 +5,6 @@
 #include "safeguard-act-keys-private.h"
 #include "safeguard-acts-private.h"
 #include "safeguard-clock-private.h"
-#include "safeguard-ids-private.h"
 #include "safeguard-record-milestones-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-side-stage-private.h"
