@@ -167,6 +167,8 @@ gboolean safeguard_cli_can_interview (void);
 /* Asks @question, with @answers as a hint. Returns the trimmed reply, or NULL at the end of input.
  * (transfer full) */
 char *safeguard_cli_prompt (const char *question, const char *answers);
+/* The same, but a pasted reply can have several lines. (transfer full) */
+char *safeguard_cli_prompt_for_text (const char *question, const char *answers);
 /* Reads a typed yes, no or "not sure". Returns FALSE if @line is none of these. */
 gboolean safeguard_cli_read_reply (const char *line, SafeguardAnswer *reply);
 /* Asks the questions, most important first. Returns the exit status. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The yearly report: what it still lacks, and its Word draft, page, workbook and tables. */
 #include "safeguard-cli-hints-private.h"
+#include "safeguard-cli-scroll-private.h"
 #include "safeguard-cli-year-private.h"
 
 #include <glib/gstdio.h>
@@ -214,6 +215,8 @@ print_text (SafeguardResponse *response)
   SafeguardPage page;
 
   safeguard_page_open (&page, stdout);
+  safeguard_page_mark_headline (&page, SAFEGUARD_TONE_STRONG,
+                                safeguard_summary_get_headline (summary));
   safeguard_page_paragraph (&page, SAFEGUARD_TONE_STRONG, "",
                             safeguard_summary_get_headline (summary));
   /* The line after the headline has the due date, which is enough above the list. */

@@ -10,3 +10,5 @@ void safeguard_page_mark_headline (SafeguardPage *self, SafeguardTone tone, cons
 void safeguard_page_count_written (SafeguardPage *self, gsize length, FILE *stream);
 /* Prints the last headline again, if it is no longer on the screen. Call it before any prompt. */
 void safeguard_cli_repeat_headline (void);
+/* Prints a question, which becomes the headline unless another is waiting to be repeated. */
+void safeguard_cli_print_question (const char *text);

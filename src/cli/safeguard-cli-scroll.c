@@ -65,6 +65,18 @@ safeguard_cli_repeat_headline (void)
   safeguard_page_open (&page, headline.stream);
   safeguard_page_break (&page);
   safeguard_page_paragraph (&page, headline.tone, "", text);
-  safeguard_page_line (&page, SAFEGUARD_TONE_PLAIN, "Scroll up to read the whole answer.");
+  safeguard_page_line (&page, SAFEGUARD_TONE_PLAIN, "Scroll up to read it all.");
   safeguard_page_close (&page, headline.stream);
+}
+
+void
+safeguard_cli_print_question (const char *text)
+{
+  SafeguardPage page;
+
+  safeguard_page_open (&page, stdout);
+  if (headline.text == NULL)
+    safeguard_page_mark_headline (&page, SAFEGUARD_TONE_PLAIN, text);
+  safeguard_page_paragraph (&page, SAFEGUARD_TONE_PLAIN, "", text);
+  safeguard_page_close (&page, stdout);
 }

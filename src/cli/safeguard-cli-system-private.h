@@ -21,3 +21,7 @@ gboolean safeguard_cli_is_reader_gone (void);
 /* The number of columns in the terminal that @stream goes to, or 0 if that is not known. Its
  * height is given in the same way in @n_rows, which may be NULL. */
 guint safeguard_cli_measure_terminal (FILE *stream, guint *n_rows);
+/* Whether a line that was typed at the terminal has not been read yet. */
+gboolean safeguard_cli_has_waiting_input (void);
+/* Appends everything that is waiting there, even an unfinished line. */
+void safeguard_cli_take_waiting_input (GString *text);

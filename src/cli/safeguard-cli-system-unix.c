@@ -12,6 +12,7 @@
 #include <sys/ioctl.h>
 #include <sys/stat.h>
 #include <sys/mman.h>
+#include <termios.h>
 #include <unistd.h>
 #ifdef __GLIBC__
 #include <malloc.h>
@@ -109,4 +110,31 @@ safeguard_cli_measure_terminal (FILE *stream, guint *n_rows)
     *n_rows = size.ws_row;
 
   return size.ws_col;
+}
+
+gboolean
+safeguard_cli_has_waiting_input (void)
+{
+  return g_poll (&(GPollFD){STDIN_FILENO, G_IO_IN}, 1, 0) > 0;
+}
+
+void
+safeguard_cli_take_waiting_input (GString *text)
+{
+  struct termios by_line, by_byte;
+  char part[1024];
+  gssize length;
+
+  if (tcgetattr (STDIN_FILENO, &by_line) != 0)
+    return;
+  by_byte = by_line;
+  by_byte.c_lflag &= ~(tcflag_t)ICANON;
+  /* A paste can arrive in parts, so wait a tenth of a second for each. */
+  by_byte.c_cc[VMIN] = 0;
+  by_byte.c_cc[VTIME] = 1;
+  if (tcsetattr (STDIN_FILENO, TCSANOW, &by_byte) != 0)
+    return;
+  while ((length = read (STDIN_FILENO, part, sizeof part)) > 0)
+    g_string_append_len (text, part, length);
+  tcsetattr (STDIN_FILENO, TCSANOW, &by_line);
 }

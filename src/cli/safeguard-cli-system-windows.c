@@ -2,6 +2,7 @@
 /* The parts of the command that are specific to Windows: console, arguments and streams. */
 #include "safeguard-cli-system-private.h"
 
+#include <conio.h>
 #include <fcntl.h>
 #include <gio/gwin32inputstream.h>
 #include <io.h>
@@ -143,4 +144,21 @@ safeguard_cli_measure_terminal (FILE *stream, guint *n_rows)
     *n_rows = known ? (guint)(screen.srWindow.Bottom - screen.srWindow.Top + 1) : 0;
 
   return known ? (guint)(screen.srWindow.Right - screen.srWindow.Left + 1) : 0;
+}
+
+gboolean
+safeguard_cli_has_waiting_input (void)
+{
+  return _kbhit () != 0;
+}
+
+void
+safeguard_cli_take_waiting_input (GString *text)
+{
+  while (_kbhit ())
+    {
+      gunichar letter = _getwche ();
+
+      g_string_append_unichar (text, letter == '\r' ? '\n' : letter);
+    }
 }

@@ -5,6 +5,7 @@ import fcntl
 import json
 import os
 import pathlib
+import re
 import struct
 import subprocess
 import termios
@@ -12,7 +13,7 @@ import unittest
 
 from command import PROGRAM, CommandTest
 
-SCROLL_UP = 'Scroll up to read the whole answer.'
+SCROLL_UP = 'Scroll up to read it all.'
 SHOW = ('show', 'c1.json', '--at', '2026-12-01T11:00')
 
 
@@ -137,13 +138,66 @@ class Terminal(CommandTest):
 
     def test_an_entry_is_saved_after_several_prompts(self):
         self.text('add', 'c1.json', 'facts', 'immediate-danger=yes')
-        before = self.count_entries()
+        before = len(self.read_entries())
         shown = self.at_terminal(80, ('add', 'c1.json'), height=8, typed=b'1\n' + b'\n' * 20)
-        self.assertEqual(self.count_entries(), before + 1, shown)
+        self.assertEqual(len(self.read_entries()), before + 1, shown)
         self.assertEqual(shown.split('When?')[0].count(SCROLL_UP), 1)
 
-    def count_entries(self):
-        return len(json.loads((self.folder / 'c1.json').read_text(encoding='utf-8'))['events'])
+    def read_entries(self):
+        return json.loads((self.folder / 'c1.json').read_text(encoding='utf-8'))['events']
+
+    def converse(self, arguments, *turns):
+        """Each turn is the start of a prompt, and what to send once it is shown. Returns everything shown."""
+        reader, terminal = os.openpty()
+        self.addCleanup(os.close, reader)
+        fcntl.ioctl(terminal, termios.TIOCSWINSZ, struct.pack('HHHH', 24, 80, 0, 0))
+        shown = ''
+        with subprocess.Popen([PROGRAM, *arguments], cwd=self.folder, stdin=terminal, stdout=terminal, stderr=terminal,
+                              env={**os.environ, 'LC_ALL': 'C.UTF-8', 'TERM': 'dumb'}) as process:
+            os.close(terminal)
+            try:
+                for prompt, sent in turns:
+                    start = len(shown)
+                    while not re.search(rf'(?m)^{re.escape(prompt)}.*] \Z', shown[start:]):
+                        shown += os.read(reader, 65536).decode(errors='replace')
+                    os.write(reader, sent.encode())
+                with contextlib.suppress(OSError):
+                    while part := os.read(reader, 65536):
+                        shown += part.decode(errors='replace')
+                self.assertEqual(process.wait(), 0, shown)
+            finally:
+                process.kill()
+        return shown.replace('\r\n', '\n')
+
+    def test_a_pasted_note_keeps_every_line(self):
+        note = 'He was quiet today.\n\nHe told me his uncle touches him in bed.'
+        for sent in note, note + '\n':
+            self.converse(('add', 'c1.json'), ('Step', 'note\n'), ('at', '\n'), ('text', sent), ('from-child', '.\n'))
+            self.assertEqual(self.read_entries()[-1]['text'], note)
+
+    def test_answers_that_are_sent_early_stay_apart(self):
+        self.at_terminal(80, ('add', 'c1.json'), typed=b'note\n\nHe was quiet today.\nyes\n.\n')
+        entry = self.read_entries()[-1]
+        self.assertEqual(entry['text'], 'He was quiet today.')
+        self.assertIn('from-child', entry)
+
+    def test_a_line_that_the_terminal_cuts_is_asked_for_again(self):
+        self.converse(('add', 'c1.json'), ('Step', 'note\n'), ('at', '\n'), ('text', 'word ' * 900 + '\n'),
+                      ('text', 'He was quiet.\n'), ('from-child', '.\n'))
+        self.assertEqual(self.read_entries()[-1]['text'], 'He was quiet.')
+
+    def test_the_number_of_a_task_for_facts_asks_which_signs(self):
+        number = re.search(r'\[(\d+)\]', self.text('new', 'concern', 'c2.json', '--area', 'leeds'))[1]
+        shown = self.converse(('add', 'c2.json', number), ('at', '\n'), ('immediate-danger', 'no\n'),
+                              ('record-keeper', '1\n'), ('signs-of-harm', 'yes\n'), ('signs [', '.\n'))
+        # The list is longer than the screen.
+        self.assertRegex(shown, rf'\?\n{SCROLL_UP}\nsigns ')
+
+    def test_a_long_report_repeats_its_headline(self):
+        office = os.path.join(os.environ['SAFEGUARD_SOURCE_ROOT'], 'examples', 'files', 'office')
+        first, *_, again, last = self.at_terminal(
+            100, ('report', office, '--year', '2025-26', '--missing'), height=8).splitlines()
+        self.assertEqual((again, last), (first, SCROLL_UP))
 
     def test_an_errors_list_wraps_between_words(self):
         self.text('new', 'incident', 'r1.json', '--area', 'leeds')
