@@ -203,9 +203,8 @@ safeguard_overview_add_risks (Maker *self)
   g_autoptr (GArray) ranges = safeguard_risk_ranges_list (rules);
 
   safeguard_overview_begin_section (self, "risks", "Risks");
-  for (guint i = 0; i < ranges->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardRiskRange, range, ranges)
     {
-      const SafeguardRiskRange *range = &g_array_index (ranges, SafeguardRiskRange, i);
       g_autofree char *scores = safeguard_risk_range_say_scores (range);
       g_autofree char *label = g_strconcat ("A score of ", scores, NULL);
       g_autofree char *handling = safeguard_risk_range_say_handling (range, rules);

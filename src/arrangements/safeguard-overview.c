@@ -228,10 +228,8 @@ write_section (const Section *section, SafeguardJson *json)
   safeguard_json_add_text (json, "id", section->id);
   safeguard_json_add_text (json, "title", section->title);
   safeguard_json_begin_list (json, "lines");
-  for (guint i = 0; i < section->lines->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const Line, line, section->lines)
     {
-      const Line *line = &g_array_index (section->lines, Line, i);
-
       safeguard_json_begin_object (json);
       safeguard_json_add_text (json, "id", line->id);
       safeguard_json_add_text (json, "label", line->label);
@@ -266,15 +264,12 @@ safeguard_overview_add_to_paper (const SafeguardOverview *self, SafeguardPaper *
 
   safeguard_paper_add_heading (paper, 1, "The rules in brief");
   safeguard_paper_add_paragraph (paper, self->key);
-  for (guint i = 0; i < self->sections->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const Section, section, self->sections)
     {
-      const Section *section = &g_array_index (self->sections, Section, i);
       SafeguardListing *table = safeguard_listing_new ("overview", section->title, columns);
 
-      for (guint j = 0; j < section->lines->len; j++)
+      SAFEGUARD_ARRAY_FOREACH (const Line, line, section->lines)
         {
-          const Line *line = &g_array_index (section->lines, Line, j);
-
           safeguard_listing_put_text (table, line->label);
           safeguard_listing_put_text (table, line->text->str);
           safeguard_listing_put_text (table, origins[line->whose].id);
@@ -308,20 +303,13 @@ safeguard_arrangements_to_text (SafeguardArrangements *self)
   GString *text = g_string_new (overview->title);
 
   g_string_append_printf (text, "\n%s", overview->key);
-  for (guint i = 0; i < overview->sections->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const Section, section, overview->sections)
     {
-      const Section *section = &g_array_index (overview->sections, Section, i);
-
       g_string_append_printf (text, "\n\n%s", section->title);
-      for (guint j = 0; j < section->lines->len; j++)
-        {
-          const Line *line = &g_array_index (section->lines, Line, j);
-
-          g_string_append_printf (text, "\n  %-9s  %s – %s",
-                                  line->whose != SAFEGUARD_WHOSE_NONE ? origins[line->whose].id
-                                                                      : "-",
-                                  line->label, line->text->str);
-        }
+      SAFEGUARD_ARRAY_FOREACH (const Line, line, section->lines)
+        g_string_append_printf (text, "\n  %-9s  %s – %s",
+                                line->whose != SAFEGUARD_WHOSE_NONE ? origins[line->whose].id : "-",
+                                line->label, line->text->str);
     }
 
   return g_string_free (text, FALSE);

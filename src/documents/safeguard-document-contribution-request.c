@@ -59,14 +59,10 @@ list_unpaid (const SafeguardFundRuling *statement, int contributor)
   const GArray *accounts = statement->book->accounts;
   GPtrArray *promises = g_ptr_array_new ();
 
-  for (guint i = 0; i < accounts->len; i++)
-    {
-      SafeguardPromise *promise = &g_array_index (accounts, SafeguardPromise, i);
-
-      if (promise->contributor == contributor && promise->unpaid > 0
-          && promise->year <= statement->year + (promises->len == 0))
-        g_ptr_array_add (promises, promise);
-    }
+  SAFEGUARD_ARRAY_FOREACH (SafeguardPromise, promise, accounts)
+    if (promise->contributor == contributor && promise->unpaid > 0
+        && promise->year <= statement->year + (promises->len == 0))
+      g_ptr_array_add (promises, promise);
 
   return promises;
 }

@@ -192,10 +192,8 @@ safeguard_composer_add_contributions (SafeguardComposer *self, const SafeguardOu
   g_autofree gint64 *ahead = g_new0 (gint64, outlook->funding->contributors->len);
   gint64 paid = 0, cash = sum_contributions (outlook).received;
 
-  for (guint i = 0; i < outlook->book->accounts->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardPromise, row, outlook->book->accounts)
     {
-      const SafeguardPromise *row = &g_array_index (outlook->book->accounts, SafeguardPromise, i);
-
       ahead[row->contributor] += row->credit + (row->year > outlook->year ? row->received : 0);
       if (!is_listed (row, outlook->year))
         continue;

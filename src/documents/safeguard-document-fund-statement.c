@@ -192,11 +192,8 @@ add_doubt (SafeguardComposer *self, const char *id, gint64 pence)
 static void
 add_forecast_notes (SafeguardComposer *self, const SafeguardOutlook *outlook)
 {
-  for (guint i = 0; i < outlook->forecast.lines->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardForecastLine, line, outlook->forecast.lines)
     {
-      const SafeguardForecastLine *line
-          = &g_array_index (outlook->forecast.lines, SafeguardForecastLine, i);
-
       /* The table dates only the forecasts of spending. */
       if (line->typed == NULL || (line->typed->forecast_note == NULL && !line->is_income))
         continue;

@@ -143,9 +143,8 @@ add_indicators (SafeguardComposer *self, SafeguardLevel *level)
   const GArray *seen = safeguard_observed_peek (self->result);
 
   safeguard_composer_add_heading (self, 1, "indicators");
-  for (guint i = 0; i < seen->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardObservation, one, seen)
     {
-      const SafeguardObservation *one = &g_array_index (seen, SafeguardObservation, i);
       const char *text = one->says;
 
       if (one->row == NULL)

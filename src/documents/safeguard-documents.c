@@ -150,10 +150,8 @@ choose_type (const GArray *offered, const char *name, const char *kind, GError *
 {
   g_autoptr (GPtrArray) names = g_ptr_array_new ();
 
-  for (guint i = 0; i < offered->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardDocumentType, type, offered)
     {
-      const SafeguardDocumentType *type = &g_array_index (offered, SafeguardDocumentType, i);
-
       if (strcmp (type->name, name) == 0)
         return type;
       g_ptr_array_add (names, (gpointer)type->name);
@@ -289,9 +287,8 @@ list_documents (SafeguardResult *result)
   GPtrArray *infos = g_ptr_array_new_with_free_func (g_object_unref);
   g_autoptr (GArray) offered = list_types (result);
 
-  for (guint i = 0; i < offered->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardDocumentType, type, offered)
     {
-      const SafeguardDocumentType *type = &g_array_index (offered, SafeguardDocumentType, i);
       g_auto (SafeguardAddressees) addressees = list_addressees (type, result);
 
       if (!is_addressed (type))

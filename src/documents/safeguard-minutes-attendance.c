@@ -108,9 +108,8 @@ add_apologies (SafeguardComposer *self, SafeguardMeetingRuling *ruling)
   safeguard_composer_add_heading (self, 2, "apologies");
   if (all->len == 0)
     safeguard_composer_add_paragraph (self, "apologies-prompt");
-  for (guint i = 0; i < all->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardApology, one, all)
     {
-      const SafeguardApology *one = &g_array_index (all, SafeguardApology, i);
       g_autofree char *agency = safeguard_apology_describe_agency (ruling->meeting, one);
       const char *parts[] = {one->seat, agency};
       g_autoptr (GString) line = g_string_new (one->person);
@@ -198,15 +197,11 @@ needs_chairs_ruling (SafeguardResult *result, SafeguardMeetingRuling *ruling)
 {
   g_autoptr (GArray) decisions = safeguard_meeting_list_decisions (result);
 
-  for (guint i = 0; i < decisions->len; i++)
-    {
-      const SafeguardMeetingDecision *one = &g_array_index (decisions, SafeguardMeetingDecision, i);
-
-      if ((one->vote != NULL ? one->vote->vote->quorate
-                             : safeguard_meeting_get_decision_quorum (result, one->event))
-          == SAFEGUARD_QUORATE_CHAIR_DECIDES)
-        return TRUE;
-    }
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardMeetingDecision, one, decisions)
+    if ((one->vote != NULL ? one->vote->vote->quorate
+                           : safeguard_meeting_get_decision_quorum (result, one->event))
+        == SAFEGUARD_QUORATE_CHAIR_DECIDES)
+      return TRUE;
 
   return ruling->answer.answer == SAFEGUARD_QUORATE_CHAIR_DECIDES;
 }

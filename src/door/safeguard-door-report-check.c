@@ -56,18 +56,15 @@ make_table (gpointer content, const char *id, GError **error)
   const GArray *in_sentences = ((const Content *)content)->draft->sentence_faults;
   SafeguardListing *listing = safeguard_listing_new (id, "Figures that disagree", columns);
 
-  for (guint i = 0; i < faults->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearRemark, fault, faults)
     {
-      const SafeguardYearRemark *fault = &g_array_index (faults, SafeguardYearRemark, i);
       g_autofree char *place = safeguard_cell_place_to_text (&fault->at);
 
       safeguard_listing_put_text (listing, place);
       safeguard_listing_put_text (listing, fault->says);
     }
-  for (guint i = 0; i < in_sentences->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardSentenceFault, fault, in_sentences)
     {
-      const SafeguardSentenceFault *fault
-          = &g_array_index (in_sentences, SafeguardSentenceFault, i);
       g_autofree char *place = safeguard_passage_describe_place (fault->passage);
 
       safeguard_listing_put_text (listing, place);

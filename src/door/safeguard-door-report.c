@@ -257,9 +257,8 @@ list_public_tables (const SafeguardYearlyReport *report, SafeguardResponse *resp
     {
       const GArray *tables = g_array_index (report->sections, SafeguardReportSection, i).tables;
 
-      for (guint j = 0; j < tables->len; j++)
+      SAFEGUARD_ARRAY_FOREACH (const SafeguardReportTable, table, tables)
         {
-          const SafeguardReportTable *table = &g_array_index (tables, SafeguardReportTable, j);
           g_autofree char *id = g_strconcat (PUBLIC, table->listing->id, NULL);
 
           if (!table->is_internal)

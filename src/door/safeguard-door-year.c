@@ -275,12 +275,8 @@ make_table (gpointer content, const char *id, GError **error)
   const SafeguardYearSubject *subject = safeguard_year_find_subject (id, NULL);
   SafeguardListing *listing = safeguard_year_make_table (&asked->year, subject);
 
-  for (guint i = 0; i < listing->columns->len; i++)
-    {
-      SafeguardListingColumn *column = &g_array_index (listing->columns, SafeguardListingColumn, i);
-
-      column->is_detail = safeguard_year_is_detail (subject, column->id);
-    }
+  SAFEGUARD_ARRAY_FOREACH (SafeguardListingColumn, column, listing->columns)
+    column->is_detail = safeguard_year_is_detail (subject, column->id);
 
   return listing;
 }

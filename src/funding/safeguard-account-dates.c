@@ -26,13 +26,9 @@ copy_empty (const SafeguardBook *book)
 {
   GArray *accounts = g_array_copy (book->accounts);
 
-  for (guint i = 0; i < accounts->len; i++)
-    {
-      SafeguardPromise *row = &g_array_index (accounts, SafeguardPromise, i);
-
-      *row = (SafeguardPromise){row->contributor, row->year, row->pays_for, .years = row->years,
-                                .first_current = row->first_current};
-    }
+  SAFEGUARD_ARRAY_FOREACH (SafeguardPromise, row, accounts)
+    *row = (SafeguardPromise){row->contributor, row->year, row->pays_for, .years = row->years,
+                              .first_current = row->first_current};
 
   return accounts;
 }
@@ -140,9 +136,8 @@ apply_all (GArray *accounts, const GArray *changes)
   g_autoptr (GPtrArray) payments = sort_by_date (changes, TRUE);
   g_autofree gint64 *unpaid = g_new0 (gint64, accounts->len);
 
-  for (guint i = 0; i < changes->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const Change, change, changes)
     {
-      const Change *change = &g_array_index (changes, Change, i);
       SafeguardPromise *row = safeguard_accounts_find (accounts, change->contributor, change->year);
 
       if (change->side != SAFEGUARD_ACCOUNT_PAID)
@@ -201,9 +196,8 @@ meet_dates (SafeguardPromise *promise, GArray *parts, SafeguardDayNumber day)
 {
   gint64 forgiven = promise->given_up, paid = promise->received;
 
-  for (guint i = 0; i < parts->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardInstalment, part, parts)
     {
-      SafeguardInstalment *part = &g_array_index (parts, SafeguardInstalment, i);
       gint64 excused = MIN (forgiven, part->pence), met = MIN (paid, part->pence - excused);
       gboolean is_dated = part->day != 0;
 
@@ -239,9 +233,8 @@ safeguard_book_close_accounts (SafeguardBook *self,
   g_autoptr (GArray) changes = resolve_waivers (source, accounts);
 
   apply_all (accounts, changes);
-  for (guint i = 0; i < accounts->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardPromise, promise, accounts)
     {
-      SafeguardPromise *promise = &g_array_index (accounts, SafeguardPromise, i);
       g_autoptr (GArray) parts = divide_promise (source, promise);
 
       meet_dates (promise, parts, day);

@@ -110,9 +110,8 @@ take_shares (SafeguardBook *self, SafeguardFundAct *act, GError **error)
   g_autoptr (GArray) changes = g_array_new (FALSE, FALSE, sizeof (SafeguardAccountChange));
   SafeguardPosting total = {self->promises, 0};
 
-  for (guint i = 0; i < act->shares->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardPledgedShare, share, act->shares)
     {
-      const SafeguardPledgedShare *share = &g_array_index (act->shares, SafeguardPledgedShare, i);
       SafeguardPosting posting = {self->promised[share->contributor], share->pence};
       SafeguardAccountChange change = {.side = SAFEGUARD_ACCOUNT_PROMISED,
                                        .contributor = share->contributor,

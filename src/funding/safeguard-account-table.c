@@ -10,13 +10,9 @@
 static gboolean
 has_promised (const GArray *accounts, int contributor, gint until)
 {
-  for (guint i = 0; i < accounts->len; i++)
-    {
-      const SafeguardPromise *row = &g_array_index (accounts, SafeguardPromise, i);
-
-      if (row->contributor == contributor && row->pledged > 0 && row->year <= until)
-        return TRUE;
-    }
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardPromise, row, accounts)
+    if (row->contributor == contributor && row->pledged > 0 && row->year <= until)
+      return TRUE;
 
   return FALSE;
 }
@@ -57,9 +53,8 @@ add_account (SafeguardListing *table, const SafeguardBook *book, int contributor
   gboolean has_unpromised = FALSE;
   gint64 balance = 0;
 
-  for (guint i = 0; i < book->accounts->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardPromise, row, book->accounts)
     {
-      const SafeguardPromise *row = &g_array_index (book->accounts, SafeguardPromise, i);
       gboolean is_promised = row->pledged > 0;
       gint64 unpromised = is_promised ? 0 : row->received;
       gint64 paid = row->paid + row->from_others - unpromised;

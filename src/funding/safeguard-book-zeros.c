@@ -5,13 +5,9 @@
 gboolean
 safeguard_book_has_zero (const SafeguardBook *self, SafeguardZeroKind kind, guint index, gint year)
 {
-  for (guint i = 0; i < self->zeros->len; i++)
-    {
-      const SafeguardZero *zero = &g_array_index (self->zeros, SafeguardZero, i);
-
-      if (zero->kind == kind && zero->index == index && zero->year == year)
-        return TRUE;
-    }
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardZero, zero, self->zeros)
+    if (zero->kind == kind && zero->index == index && zero->year == year)
+      return TRUE;
 
   return FALSE;
 }

@@ -26,21 +26,12 @@ safeguard_contributions_new (const SafeguardBook *book, gint year)
   guint n = book->funding->contributors->len;
   SafeguardContribution *all = g_new0 (SafeguardContribution, n + 1);
 
-  for (guint i = 0; i < book->accounts->len; i++)
-    {
-      const SafeguardPromise *promise = &g_array_index (book->accounts, SafeguardPromise, i);
-
-      if (promise->year == year)
-        all[promise->contributor].promise = promise;
-    }
-  for (guint i = 0; i < book->undertakings->len; i++)
-    {
-      const SafeguardUndertaking *undertaking
-          = &g_array_index (book->undertakings, SafeguardUndertaking, i);
-
-      if (undertaking->first_year <= year && year <= undertaking->last_year)
-        all[undertaking->contributor].undertaken = MAX (undertaking->pence, 0);
-    }
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardPromise, promise, book->accounts)
+    if (promise->year == year)
+      all[promise->contributor].promise = promise;
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardUndertaking, undertaking, book->undertakings)
+    if (undertaking->first_year <= year && year <= undertaking->last_year)
+      all[undertaking->contributor].undertaken = MAX (undertaking->pence, 0);
   for (guint i = 0; i < n; i++)
     {
       all[i].notice = safeguard_plans_find (book->plans, SAFEGUARD_FUND_CUT_NOTIFIED, (int)i, year);
@@ -60,15 +51,11 @@ safeguard_contribution_is_recorded (const SafeguardContribution *self)
 static gboolean
 has_other_paid (const SafeguardBook *book, int contributor, gint year)
 {
-  for (guint i = 0; i < book->accounts->len; i++)
-    {
-      const SafeguardPromise *row = &g_array_index (book->accounts, SafeguardPromise, i);
-
-      if (row->year == year && row->pays_for >= 0
-          && (row->contributor == contributor ? row->paid > 0
-                                              : row->pays_for == contributor && row->received > 0))
-        return TRUE;
-    }
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardPromise, row, book->accounts)
+    if (row->year == year && row->pays_for >= 0
+        && (row->contributor == contributor ? row->paid > 0
+                                            : row->pays_for == contributor && row->received > 0))
+      return TRUE;
 
   return FALSE;
 }

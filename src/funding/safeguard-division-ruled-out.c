@@ -57,9 +57,8 @@ check_words (const Proposal *self)
 static void
 check_figures (const Proposal *self, const SafeguardDivision *division)
 {
-  for (guint i = 0; i < division->rules->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardShareRule, rule, division->rules)
     {
-      const SafeguardShareRule *rule = &g_array_index (division->rules, SafeguardShareRule, i);
       guint who = (guint)safeguard_funding_find_contributor (self->funding, rule->who, NULL);
       const char *name = safeguard_funding_get_contributor (self->funding, who)->name;
       gint64 least = rule->most >= 0 ? MIN (MAX (rule->least, rule->flat), rule->most)

@@ -151,10 +151,8 @@ add_share (SafeguardDivision *self,
 
   if (who == NULL)
     return FALSE;
-  for (guint i = 0; i < self->rules->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardShareRule, other, self->rules)
     {
-      const SafeguardShareRule *other = &g_array_index (self->rules, SafeguardShareRule, i);
-
       if (strcmp (other->who, who) == 0)
         safeguard_node_complain_with_remedy (node, log, SAFEGUARD_ERROR_WRONG_VALUE,
                                              "List each contributor only once.",
@@ -185,10 +183,8 @@ add_up (const SafeguardDivision *self)
 {
   Sums sums = {0};
 
-  for (guint i = 0; i < self->rules->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardShareRule, rule, self->rules)
     {
-      const SafeguardShareRule *rule = &g_array_index (self->rules, SafeguardShareRule, i);
-
       sums.pence += MIN (rule->flat, G_MAXINT64 - sums.pence);
       sums.percent += rule->percent;
       sums.has_rest |= rule->takes_rest;
@@ -358,10 +354,8 @@ safeguard_division_apply_short (const SafeguardDivision *self, gint64 pence)
   GArray *rules = borrow_rules (self);
   gint64 left = apply_percentages (rules, sums.percent, pence);
 
-  for (guint i = 0; i < rules->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardShareRule, rule, rules)
     {
-      SafeguardShareRule *rule = &g_array_index (rules, SafeguardShareRule, i);
-
       if (rule->takes_rest)
         rule->weight = 1;
       else if (scales_amounts (self, &sums) && left != sums.pence && rule->percent == 0)

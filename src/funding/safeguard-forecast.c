@@ -220,11 +220,8 @@ add_subtotal (SafeguardOutlook *self, guint group, gboolean *has_basis)
 
   if (!has_budget && line.typed == NULL)
     return;
-  for (guint i = 0; i < self->forecast.lines->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardForecastLine, part, self->forecast.lines)
     {
-      const SafeguardForecastLine *part
-          = &g_array_index (self->forecast.lines, SafeguardForecastLine, i);
-
       if (!is_under (self->funding, part->heading, group))
         continue;
       used = safeguard_pence_add (used, part->forecast);
@@ -338,11 +335,8 @@ report_method (SafeguardOutlook *self, gint64 unpaid)
   if (count_complete_months (self) < SAFEGUARD_PROJECTION_MIN_MONTHS)
     safeguard_outlook_report (self, FORECAST, "forecast-early", NULL, "year",
                               self->statement->year_text);
-  for (guint i = 0; i < self->forecast.lines->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardForecastLine, line, self->forecast.lines)
     {
-      const SafeguardForecastLine *line
-          = &g_array_index (self->forecast.lines, SafeguardForecastLine, i);
-
       counts[line->method] += !line->is_income || line->method == SAFEGUARD_FORECAST_TYPED;
       has_typed_income |= line->is_income && line->typed != NULL;
     }

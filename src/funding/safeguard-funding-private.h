@@ -4,6 +4,7 @@
 #include "safeguard-actors-private.h"
 #include "safeguard-checklist-private.h"
 #include "safeguard-ledger-private.h"
+#include "safeguard-list-private.h"
 #include "safeguard-names-private.h"
 #include "safeguard-policy-difference-private.h"
 #include "safeguard-timescales-private.h"

@@ -60,10 +60,8 @@ has_refunds (const SafeguardMappedExtract *self)
 {
   guint n_out = 0, n_back = 0;
 
-  for (guint i = 0; i < self->rows->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardMappedRow, row, self->rows)
     {
-      const SafeguardMappedRow *row = &g_array_index (self->rows, SafeguardMappedRow, i);
-
       if (row->issue != NULL || row->rule == NULL)
         continue;
       n_back += row->refund ? 1 : 0;
@@ -140,13 +138,9 @@ has_reversals (const SafeguardMappedExtract *self)
 {
   gint margin = 0;
 
-  for (guint i = 0; i < self->rows->len; i++)
-    {
-      const SafeguardMappedRow *row = &g_array_index (self->rows, SafeguardMappedRow, i);
-
-      if (row->rule != NULL)
-        margin += row->refund || row->reversal || row->issue != NULL ? -1 : 1;
-    }
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardMappedRow, row, self->rows)
+    if (row->rule != NULL)
+      margin += row->refund || row->reversal || row->issue != NULL ? -1 : 1;
 
   return margin >= 0;
 }
@@ -179,10 +173,8 @@ settle_refunds (SafeguardMappedExtract *self)
 {
   gboolean are_refunds = has_refunds (self), are_reversals = has_reversals (self);
 
-  for (guint i = 0; i < self->rows->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardMappedRow, row, self->rows)
     {
-      SafeguardMappedRow *row = &g_array_index (self->rows, SafeguardMappedRow, i);
-
       if (row->refund && row->issue == NULL)
         settle_refund (self, row, are_refunds);
       else if (row->reversal)
@@ -234,9 +226,8 @@ read_rows (SafeguardMappedExtract *self, GError **error)
   safeguard_mapped_extract_settle_total (self);
   settle_refunds (self);
   safeguard_mapped_extract_explain_display (self);
-  for (guint i = 0; i < self->rows->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardMappedRow, row, self->rows)
     {
-      SafeguardMappedRow *row = &g_array_index (self->rows, SafeguardMappedRow, i);
       gboolean is_accepted = row->issue == NULL && row->rule != NULL;
       /* A hidden row may have been imported before, and must not seem to be missing. */
       gboolean may_be_known = row->unsure || (row->is_hidden_out && row->pence > 0);
@@ -330,10 +321,8 @@ safeguard_mapped_extract_get_first_day (const SafeguardMappedExtract *self, Safe
 {
   SafeguardDayNumber first = 0, any = 0;
 
-  for (guint i = 0; i < self->rows->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardMappedRow, row, self->rows)
     {
-      const SafeguardMappedRow *row = &g_array_index (self->rows, SafeguardMappedRow, i);
-
       if (row->day == 0 || row->day < from)
         continue;
       any = any == 0 ? row->day : MIN (any, row->day);
@@ -347,10 +336,8 @@ safeguard_mapped_extract_get_first_day (const SafeguardMappedExtract *self, Safe
 void
 safeguard_mapped_extract_refuse_before (SafeguardMappedExtract *self, SafeguardDayNumber day)
 {
-  for (guint i = 0; i < self->rows->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardMappedRow, row, self->rows)
     {
-      SafeguardMappedRow *row = &g_array_index (self->rows, SafeguardMappedRow, i);
-
       if (row->day == 0 || row->day >= day || row->issue != NULL || row->rule == NULL)
         continue;
       safeguard_mapped_row_refuse (
@@ -371,9 +358,8 @@ safeguard_mapped_extract_add_row_to_error (const SafeguardMappedExtract *self,
 
   if (issue == NULL || safeguard_issue_get_code (issue) != SAFEGUARD_ERROR_NO_EDITION)
     return;
-  for (guint i = 0; i < self->rows->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardMappedRow, row, self->rows)
     {
-      const SafeguardMappedRow *row = &g_array_index (self->rows, SafeguardMappedRow, i);
       SafeguardPlace place
           = {safeguard_extract_get_name (self->extract), row->row->line, 0, "date"};
       g_autofree char *remedy = NULL;

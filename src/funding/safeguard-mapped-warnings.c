@@ -60,9 +60,8 @@ report_zeros (const SafeguardMappedExtract *self,
               const SafeguardBook *book,
               GPtrArray *findings)
 {
-  for (guint i = 0; i < self->rows->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardMappedRow, row, self->rows)
     {
-      const SafeguardMappedRow *row = &g_array_index (self->rows, SafeguardMappedRow, i);
       const GPtrArray *acts = row->pence == 0 ? safeguard_changed_rows_find (changed, row) : NULL;
 
       for (guint j = 0; acts != NULL && j < acts->len; j++)
@@ -246,9 +245,8 @@ report_misread (const SafeguardMappedExtract *self,
 
   for (guint i = 0; i < G_N_ELEMENTS (amounts); i++)
     units[i] = safeguard_mapped_extract_find_unit (self, amounts[i]);
-  for (guint i = 0; i < self->rows->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardMappedRow, row, self->rows)
     {
-      const SafeguardMappedRow *row = &g_array_index (self->rows, SafeguardMappedRow, i);
       gboolean is_known = imported != NULL && safeguard_imported_has (imported, row);
       gboolean was_removed = is_known && safeguard_imported_was_removed (imported, row, fund);
 
@@ -296,9 +294,8 @@ safeguard_mapped_extract_add_warnings (const SafeguardMappedExtract *self,
   Lines reversals = {0}, removed = {0}, total = {0};
   gboolean has_money_in = FALSE;
 
-  for (guint i = 0; i < self->rows->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardMappedRow, row, self->rows)
     {
-      const SafeguardMappedRow *row = &g_array_index (self->rows, SafeguardMappedRow, i);
       gboolean is_known = imported != NULL && safeguard_imported_has (imported, row);
       guint position;
 

@@ -14,19 +14,15 @@ find_position (SafeguardFundRuling *self, int contributor)
   const GArray *promises = self->book->accounts, *receipts = self->book->receipts;
   Position position = {FALSE};
 
-  for (guint i = 0; i < promises->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardPromise, promise, promises)
     {
-      const SafeguardPromise *promise = &g_array_index (promises, SafeguardPromise, i);
-
       if (promise->contributor != contributor || promise->year > self->year)
         continue;
       position.has_promised |= promise->pledged > 0;
       position.owes |= promise->unpaid > 0;
     }
-  for (guint i = 0; i < receipts->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardReceipts, paid, receipts)
     {
-      const SafeguardReceipts *paid = &g_array_index (receipts, SafeguardReceipts, i);
-
       if (paid->contributor != contributor || paid->year > self->year || paid->pence == 0)
         continue;
       position.has_paid = TRUE;

@@ -74,11 +74,8 @@ list_forecast (const SafeguardOutlook *self)
   g_autofree char *title = g_strdup_printf ("Estimate for 31 March %d", self->year + 1);
   SafeguardListing *table = safeguard_listing_new ("forecast", title, columns);
 
-  for (guint i = 0; i < self->forecast.lines->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardForecastLine, line, self->forecast.lines)
     {
-      const SafeguardForecastLine *line
-          = &g_array_index (self->forecast.lines, SafeguardForecastLine, i);
-
       safeguard_listing_put_text (table, line->id);
       safeguard_listing_put_text (table, line->is_income ? "In" : "Out");
       safeguard_listing_put_text (table, line->name);
@@ -281,9 +278,8 @@ list_cuts (const SafeguardOutlook *self)
                                       [SAFEGUARD_CUT_FROM_LAST_YEAR] = "The year before"};
   SafeguardListing *table = safeguard_listing_new ("cuts", "Cuts in contributions", columns);
 
-  for (guint i = 0; i < self->cuts->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardFundCut, cut, self->cuts)
     {
-      const SafeguardFundCut *cut = &g_array_index (self->cuts, SafeguardFundCut, i);
       gboolean is_known = cut->basis != SAFEGUARD_CUT_FROM_UNKNOWN;
 
       put_year (table, cut->year);

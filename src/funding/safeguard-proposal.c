@@ -99,13 +99,9 @@ divide_in_proportion (const SafeguardFunding *funding,
 static gboolean
 has_only_amounts (const SafeguardDivision *division)
 {
-  for (guint i = 0; i < division->rules->len; i++)
-    {
-      const SafeguardShareRule *rule = &g_array_index (division->rules, SafeguardShareRule, i);
-
-      if (rule->weight > 0 || rule->least >= 0 || rule->most >= 0)
-        return FALSE;
-    }
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardShareRule, rule, division->rules)
+    if (rule->weight > 0 || rule->least >= 0 || rule->most >= 0)
+      return FALSE;
 
   return !division->is_short;
 }

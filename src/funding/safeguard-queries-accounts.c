@@ -187,10 +187,8 @@ may_be_for (const SafeguardBook *book,
 static void
 query_debt (SafeguardFundRuling *self, const SafeguardBook *source, const SafeguardPromise *debt)
 {
-  for (guint i = 0; i < source->changes->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardAccountChange, change, source->changes)
     {
-      const SafeguardAccountChange *change
-          = &g_array_index (source->changes, SafeguardAccountChange, i);
       const SafeguardFundAct *act = change->original;
       gboolean has_no_year = act->type == SAFEGUARD_FUND_RECEIVED && act->year == 0;
 
@@ -217,13 +215,9 @@ query_debt (SafeguardFundRuling *self, const SafeguardBook *source, const Safegu
 static gboolean
 is_anything_unpaid (const SafeguardBook *book, gint year)
 {
-  for (guint i = 0; i < book->accounts->len; i++)
-    {
-      const SafeguardPromise *promise = &g_array_index (book->accounts, SafeguardPromise, i);
-
-      if (promise->year <= year && promise->unpaid > 0)
-        return TRUE;
-    }
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardPromise, promise, book->accounts)
+    if (promise->year <= year && promise->unpaid > 0)
+      return TRUE;
 
   return FALSE;
 }

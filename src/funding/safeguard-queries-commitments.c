@@ -223,10 +223,8 @@ make_finding (const SafeguardBook *book, const Amount *rest, const GArray *payme
   SafeguardDayNumber last = 0;
   gint64 others = 0;
 
-  for (guint i = 0; i < payments->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const Payment, payment, payments)
     {
-      const Payment *payment = &g_array_index (payments, Payment, i);
-
       if (!may_pay (payment, rest))
         continue;
       others = safeguard_pence_add (others, payment->pence);

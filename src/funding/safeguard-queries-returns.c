@@ -41,9 +41,8 @@ list_returned (const SafeguardBook *source)
   g_autoptr (GArray) changes = g_array_copy (source->changes);
 
   g_array_sort (changes, compare_changes);
-  for (guint i = 0; i < changes->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const Change, change, changes)
     {
-      const Change *change = &g_array_index (changes, Change, i);
       Returned *one
           = &all[safeguard_accounts_find (source->accounts, change->contributor, change->year)
                  - rows];

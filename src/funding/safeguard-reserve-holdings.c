@@ -105,11 +105,8 @@ safeguard_statement_get_holding (const SafeguardBook *book, guint reserve, gint 
 
   SafeguardDayNumber end = safeguard_financial_year_end (year);
 
-  for (guint i = 0; i < book->reserve_moves->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardReserveMove, move, book->reserve_moves)
     {
-      const SafeguardReserveMove *move
-          = &g_array_index (book->reserve_moves, SafeguardReserveMove, i);
-
       if (move->reserve != reserve || move->day > end)
         continue;
       self.is_recorded |= move->pence > 0;
@@ -130,14 +127,9 @@ safeguard_statement_get_opening_holding (const SafeguardBook *book, guint reserv
 {
   SafeguardHolding self = safeguard_statement_get_holding (book, reserve, year - 1);
 
-  for (guint i = 0; i < book->reserve_moves->len; i++)
-    {
-      const SafeguardReserveMove *move
-          = &g_array_index (book->reserve_moves, SafeguardReserveMove, i);
-
-      if (move->reserve == reserve && safeguard_day_number_get_financial_year (move->day) == year)
-        self.pence += move->opening;
-    }
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardReserveMove, move, book->reserve_moves)
+    if (move->reserve == reserve && safeguard_day_number_get_financial_year (move->day) == year)
+      self.pence += move->opening;
   self.is_recorded |= self.pence > 0;
 
   return self;
@@ -147,14 +139,9 @@ safeguard_statement_get_opening_holding (const SafeguardBook *book, guint reserv
 static void
 add_up_moves (const SafeguardBook *book, guint reserve, gint year, gint64 *added, gint64 *drawn)
 {
-  for (guint i = 0; i < book->reserve_moves->len; i++)
-    {
-      const SafeguardReserveMove *move
-          = &g_array_index (book->reserve_moves, SafeguardReserveMove, i);
-
-      if (move->reserve == reserve && safeguard_day_number_get_financial_year (move->day) == year)
-        *(move->pence > 0 ? added : drawn) += ABS (move->pence) - move->opening;
-    }
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardReserveMove, move, book->reserve_moves)
+    if (move->reserve == reserve && safeguard_day_number_get_financial_year (move->day) == year)
+      *(move->pence > 0 ? added : drawn) += ABS (move->pence) - move->opening;
 }
 
 SafeguardReserveYear

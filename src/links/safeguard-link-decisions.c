@@ -83,10 +83,8 @@ safeguard_linked_records_find_settlements (const GPtrArray *records)
 
   g_autoptr (GArray) settled = safeguard_meetings_list_settled (results);
 
-  for (guint i = 0; i < settled->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardMatter, one, settled)
     {
-      const SafeguardMatter *one = &g_array_index (settled, SafeguardMatter, i);
-
       /* A decision to notify does not show that anyone has notified. */
       if (one->decision.vote == NULL
           || !safeguard_vote_rule_is_to_notify (one->decision.vote->vote->rule))

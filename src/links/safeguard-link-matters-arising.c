@@ -292,10 +292,8 @@ peek_decisions (SafeguardResult *result)
   self->agreed = g_ptr_array_new ();
   self->by_words = safeguard_name_table_new (SAFEGUARD_NAME_OF_PERSON, NULL,
                                              (GDestroyNotify)g_ptr_array_unref);
-  for (guint i = 0; i < self->all->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardMeetingDecision, one, self->all)
     {
-      SafeguardMeetingDecision *one = &g_array_index (self->all, SafeguardMeetingDecision, i);
-
       if (!one->is_agreed)
         continue;
       g_ptr_array_add (self->agreed, one);

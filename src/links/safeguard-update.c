@@ -173,10 +173,8 @@ make_table (const GArray *rows)
   SafeguardListing *table = safeguard_listing_new ("updates", "Updates", columns);
   g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
 
-  for (guint i = 0; i < rows->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardLinkRow, row, rows)
     {
-      const SafeguardLinkRow *row = &g_array_index (rows, SafeguardLinkRow, i);
-
       /* Several parts of one entry can raise the same question. */
       if (row->event == NULL && row->why != NULL
           && !g_hash_table_add (seen, g_strjoin (" ", row->why, row->source_event, NULL)))

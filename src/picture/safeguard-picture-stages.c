@@ -37,9 +37,8 @@ safeguard_timeline_add_visits (SafeguardTimeline *timeline, SafeguardProceedingR
 {
   const SafeguardProgress *progress = self->progress;
 
-  for (guint i = 0; i < progress->visits->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardVisit, visit, progress->visits)
     {
-      const SafeguardVisit *visit = &g_array_index (progress->visits, SafeguardVisit, i);
       SafeguardSpan span = {
           .strand = "Chronology",
           .name = g_strdup (safeguard_procedure_get_stage (self->procedure, visit->stage)->name),
@@ -65,12 +64,8 @@ find_last_visits (const SafeguardProceedingRuling *self)
       = g_new0 (const SafeguardVisit *, safeguard_procedure_get_n_stages (self->procedure) + 1);
   const GArray *visits = self->progress->visits;
 
-  for (guint i = 0; i < visits->len; i++)
-    {
-      const SafeguardVisit *visit = &g_array_index (visits, SafeguardVisit, i);
-
-      last[visit->stage] = visit;
-    }
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardVisit, visit, visits)
+    last[visit->stage] = visit;
 
   return last;
 }

@@ -16,10 +16,8 @@ safeguard_timeline_init (SafeguardTimeline *self, const SafeguardMoment *at)
 void
 safeguard_timeline_clear (SafeguardTimeline *self)
 {
-  for (guint i = 0; i < self->spans->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardSpan, span, self->spans)
     {
-      SafeguardSpan *span = &g_array_index (self->spans, SafeguardSpan, i);
-
       g_free (span->name);
       g_free (span->says);
       g_free (span->more);
@@ -56,10 +54,8 @@ static gboolean
 find_days (const SafeguardTimeline *self, SafeguardDayNumber *from, SafeguardDayNumber *to)
 {
   *from = *to = 0;
-  for (guint i = 0; i < self->spans->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardSpan, span, self->spans)
     {
-      const SafeguardSpan *span = &g_array_index (self->spans, SafeguardSpan, i);
-
       widen (span->from, from, to);
       widen (span->due, from, to);
       widen (span->until, from, to);

@@ -131,10 +131,8 @@ safeguard_pack_begin_from (const char *starter, const char *held)
   g_autoptr (GArray) sections = list_sections (held);
   GString *pack = g_string_new (starter);
 
-  for (guint i = 0; i < sections->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const Section, section, sections)
     {
-      const Section *section = &g_array_index (sections, Section, i);
-
       if (is_called (section, "sources"))
         add_sources (pack, section);
       else if (is_called (section, "status"))
@@ -229,9 +227,8 @@ safeguard_pack_begin_with (const char *pack, const char *rules)
   g_autoptr (GArray) sections = list_sections (rules);
   GString *text = g_string_new (pack);
 
-  for (guint i = 0; i < sections->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const Section, section, sections)
     {
-      const Section *section = &g_array_index (sections, Section, i);
       g_autofree char *key = g_strndup (section->text, section->key_length);
       g_autofree char *start = g_strconcat ("\n", key, ":\n", NULL);
       const char *there = strstr (text->str, start);

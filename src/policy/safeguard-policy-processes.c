@@ -43,10 +43,8 @@ find_process (SafeguardPolicy *self, const char *name)
       = safeguard_layers_collect (safeguard_policy_peek_layers (self), PROCEDURES, log);
   const char *found = NULL;
 
-  for (guint i = 0; i < rules->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardRule, rule, rules)
     {
-      const SafeguardRule *rule = &g_array_index (rules, SafeguardRule, i);
-
       if (yields_to_model (rule->node) && has_suggestions (safeguard_policy_peek_layers (self)))
         continue;
       if (g_str_equal (rule->id, name))

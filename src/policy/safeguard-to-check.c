@@ -367,10 +367,8 @@ write_document (Document *document, guint n_areas, SafeguardJson *builder)
   safeguard_json_add_boolean (builder, "every_area", n == n_areas);
   safeguard_json_add_texts (builder, "areas", areas);
   safeguard_json_begin_list (builder, "rules");
-  for (guint i = 0; i < document->rules->len; i++)
+  SAFEGUARD_ARRAY_FOREACH (const Rule, rule, document->rules)
     {
-      const Rule *rule = &g_array_index (document->rules, Rule, i);
-
       safeguard_json_begin_object (builder);
       safeguard_json_add_text (builder, "edition", rule->edition);
       safeguard_json_add_text (builder, "section", rule->section);
