@@ -114,6 +114,18 @@ save_as_asked (const SafeguardCommand *command, const char *pack, const char *id
 
 /* --- a beginning with comments */
 
+static void
+add_texts (SafeguardJson *request, const char *name, char **texts)
+{
+  if (texts == NULL)
+    return;
+  safeguard_json_set_name (request, name);
+  safeguard_json_begin_array (request);
+  for (guint i = 0; texts[i] != NULL; i++)
+    safeguard_json_put_text (request, texts[i]);
+  safeguard_json_end_array (request);
+}
+
 /* "members=7" as {"members": "7"}. */
 static void
 add_answers (SafeguardJson *request, char **answers)
@@ -146,8 +158,7 @@ begin_pack (SafeguardCommand *command)
   safeguard_command_add (request, "from", options.from);
   if (wants_starter)
     safeguard_json_add_boolean (request, "starter", TRUE);
-  if (options.recipes != NULL)
-    safeguard_json_add_texts (request, "recipes", (const char *const *)options.recipes);
+  add_texts (request, "recipes", options.recipes);
   add_answers (request, options.answers);
 
   return safeguard_command_answer (command, request, table_file);
