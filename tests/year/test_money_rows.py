@@ -83,7 +83,8 @@ class Credits(Case):
             with self.subTest(party):
                 self.check_certain({'ledger.csv': 'Date,Payee,Category,Debit,Credit\n'
                                                   '30/04/2026,Police,Contribution,,21750\n'
-                                                  '06/05/2026,Kent County Council,Training,7740,\n'
+                                                  '06/05/2026,Kent County Council,Training,7690,\n'
+                                                  '07/05/2026,ICB,Room hire,50,\n'
                                                   f'27/05/2026,{party},Training,,400\n'}, expected)
 
     def test_income_stays_income(self):

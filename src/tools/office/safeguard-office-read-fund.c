@@ -10,7 +10,7 @@ typedef struct
 {
   GHashTable *signs;    /* from a table to its Signs */
   GHashTable *spent_on; /* from each purpose for which money went out to the pence, as a double */
-  GHashTable *payees;   /* the keys of the parties that were paid for any of those */
+  GHashTable *payees;   /* a key from name_payee() for each payment */
   /* Each row is read several times, so these keep what its words mean. */
   GHashTable *topics; /* from a table, and then a row's cells, to its Topics */
   GHashTable *sides;  /* from the address of a heading or title to its SafeguardBudgetSide */
@@ -295,6 +295,15 @@ find_payer (const SafeguardOfficeLine *line)
   return NULL;
 }
 
+/* A key for the row's party and purpose together. (transfer full) */
+static char *
+name_payee (const SafeguardOfficeLine *line)
+{
+  return g_strconcat (
+      safeguard_office_key (line->office, safeguard_office_get (line, "party")), "\n",
+      safeguard_office_key (line->office, safeguard_office_get (line, "purpose")), (char *)NULL);
+}
+
 /* Returns the field that has the row's amount, or NULL. @pence is negative for a refund. */
 static const char *
 read_amount (const SafeguardOfficeLine *line,
@@ -326,8 +335,7 @@ read_amount (const SafeguardOfficeLine *line,
       if (spent == NULL)
         g_hash_table_insert (reading->spent_on, (gpointer)purpose, spent = g_new0 (double, 1));
       *spent += (double)*pence;
-      g_hash_table_add (reading->payees, (gpointer)safeguard_office_key (
-                                             line->office, safeguard_office_get (line, "party")));
+      g_hash_table_add (reading->payees, name_payee (line));
     }
 
   return field;
@@ -370,15 +378,16 @@ describe_row (const SafeguardOfficeLine *line, SafeguardMoneyRow *row, gpointer 
     row->label = SAFEGUARD_LABEL_OPENING;
 }
 
-/* An agency may pay towards one purpose, such as staffing. It can refund only if it was paid. */
+/* An agency may pay towards one purpose, such as staffing. It can refund only if it was paid for
+ * that. */
 static gboolean
 is_from_unpaid_agency (const SafeguardOfficeLine *line, const Reading *reading)
 {
-  const char *party = safeguard_office_get (line, "party");
-  g_autoptr (SafeguardOrganisation) who = safeguard_organisation_resolve (NULL, party);
+  g_autoptr (SafeguardOrganisation) who
+      = safeguard_organisation_resolve (NULL, safeguard_office_get (line, "party"));
+  g_autofree char *payee = name_payee (line);
 
-  return who->kind != NULL
-         && !g_hash_table_contains (reading->payees, safeguard_office_key (line->office, party));
+  return who->kind != NULL && !g_hash_table_contains (reading->payees, payee);
 }
 
 /* Whether @pence that came in are a refund of spending. A column headed "Credit" has those as well
@@ -555,7 +564,7 @@ safeguard_office_read_fund (SafeguardOffice *self)
   g_autoptr (GHashTable) topics
       = g_hash_table_new_full (NULL, NULL, NULL, (GDestroyNotify)g_hash_table_unref);
   g_autoptr (GHashTable) sides = g_hash_table_new (NULL, NULL);
-  g_autoptr (GHashTable) payees = g_hash_table_new (NULL, NULL);
+  g_autoptr (GHashTable) payees = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   Reading reading = {signs, spent_on, payees, topics, sides};
 
   select_rows (self, &reading);
