@@ -122,8 +122,8 @@ void
 safeguard_cli_take_waiting_input (GString *text)
 {
   struct termios by_line, by_byte;
-  char part[1024];
-  gssize length;
+  sigset_t all, blocked_before;
+  guchar byte;
 
   if (tcgetattr (STDIN_FILENO, &by_line) != 0)
     return;
@@ -132,9 +132,14 @@ safeguard_cli_take_waiting_input (GString *text)
   /* A paste can arrive in parts, so wait a tenth of a second for each. */
   by_byte.c_cc[VMIN] = 0;
   by_byte.c_cc[VTIME] = 1;
-  if (tcsetattr (STDIN_FILENO, TCSANOW, &by_byte) != 0)
-    return;
-  while ((length = read (STDIN_FILENO, part, sizeof part)) > 0)
-    g_string_append_len (text, part, length);
+  /* Ctrl+C must wait until the terminal is as it was. */
+  sigfillset (&all);
+  pthread_sigmask (SIG_BLOCK, &all, &blocked_before);
+  if (tcsetattr (STDIN_FILENO, TCSANOW, &by_byte) == 0)
+    while (read (STDIN_FILENO, &byte, 1) > 0)
+      /* The terminal stores an earlier Ctrl+D as NUL. */
+      if (byte != '\0' && byte != by_line.c_cc[VEOF])
+        g_string_append_c (text, (char)byte);
   tcsetattr (STDIN_FILENO, TCSANOW, &by_line);
+  pthread_sigmask (SIG_SETMASK, &blocked_before, NULL);
 }

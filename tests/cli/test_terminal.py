@@ -9,6 +9,7 @@ import re
 import struct
 import subprocess
 import termios
+import time
 import unittest
 
 from command import PROGRAM, CommandTest
@@ -156,11 +157,14 @@ class Terminal(CommandTest):
                               env={**os.environ, 'LC_ALL': 'C.UTF-8', 'TERM': 'dumb'}) as process:
             os.close(terminal)
             try:
-                for prompt, sent in turns:
+                for prompt, sent, *after_a_pause in turns:
                     start = len(shown)
                     while not re.search(rf'(?m)^{re.escape(prompt)}.*] \Z', shown[start:]):
                         shown += os.read(reader, 65536).decode(errors='replace')
                     os.write(reader, sent.encode())
+                    for more in after_a_pause:
+                        time.sleep(0.3)
+                        os.write(reader, more.encode())
                 with contextlib.suppress(OSError):
                     while part := os.read(reader, 65536):
                         shown += part.decode(errors='replace')
@@ -171,9 +175,11 @@ class Terminal(CommandTest):
 
     def test_a_pasted_note_keeps_every_line(self):
         note = 'He was quiet today.\n\nHe told me his uncle touches him in bed.'
-        for sent in note, note + '\n':
-            self.converse(('add', 'c1.json'), ('Step', 'note\n'), ('at', '\n'), ('text', sent), ('from-child', '.\n'))
+        for sent in [note + '\n'], [note + '\n\x04'], [note, '\n']:
+            self.converse(('add', 'c1.json'), ('Step', 'note\n'), ('at', '\n'), ('text', *sent),
+                          ('from-child', 'yes\n'), ('reporter', '.\n'))
             self.assertEqual(self.read_entries()[-1]['text'], note)
+            self.assertIn('from-child', self.read_entries()[-1])
 
     def test_answers_that_are_sent_early_stay_apart(self):
         self.at_terminal(80, ('add', 'c1.json'), typed=b'note\n\nHe was quiet today.\nyes\n.\n')
@@ -181,10 +187,19 @@ class Terminal(CommandTest):
         self.assertEqual(entry['text'], 'He was quiet today.')
         self.assertIn('from-child', entry)
 
-    def test_a_line_that_the_terminal_cuts_is_asked_for_again(self):
-        self.converse(('add', 'c1.json'), ('Step', 'note\n'), ('at', '\n'), ('text', 'word ' * 900 + '\n'),
-                      ('text', 'He was quiet.\n'), ('from-child', '.\n'))
-        self.assertEqual(self.read_entries()[-1]['text'], 'He was quiet.')
+    def test_the_rest_of_a_line_that_the_terminal_cuts_is_asked_for(self):
+        start = 'He is not breathing. ' + 'word ' * 900
+        shown = self.converse(('add', 'c1.json'), ('Step', 'note\n'), ('at', '\n'), ('text', start + '\n'),
+                              ('The rest', 'The end.\n'), ('from-child', '.\n'))
+        self.assertEqual(self.read_entries()[-1]['text'], start[:4095].strip() + '\nThe end.')
+        self.assertIn('999', shown.split('from-child')[0])
+
+    def test_finding_danger_is_not_called_ruling_it_out(self):
+        self.text('add', 'c1.json', 'facts', 'immediate-danger=no')
+        number = re.search(r'\[(\d+)\]', self.text('add', 'c1.json', 'contact-received', 'reason=He is not breathing.'))
+        shown = self.text('add', 'c1.json', number[1], 'immediate-danger=yes')
+        self.assertIn('IMMEDIATE DANGER', shown)
+        self.assertNotIn('ruled out', shown)
 
     def test_the_number_of_a_task_for_facts_asks_which_signs(self):
         number = re.search(r'\[(\d+)\]', self.text('new', 'concern', 'c2.json', '--area', 'leeds'))[1]
