@@ -175,7 +175,7 @@ class Terminal(CommandTest):
 
     def test_a_pasted_note_keeps_every_line(self):
         note = 'He was quiet today.\n\nHe told me his uncle touches him in bed.'
-        for sent in [note + '\n'], [note + '\n\x04'], [note, '\n']:
+        for sent in [note + '\n'], [note + '\n\x04'], [note, '\n'], [note, '\x04']:
             self.converse(('add', 'c1.json'), ('Step', 'note\n'), ('at', '\n'), ('text', *sent),
                           ('from-child', 'yes\n'), ('reporter', '.\n'))
             self.assertEqual(self.read_entries()[-1]['text'], note)
@@ -187,12 +187,12 @@ class Terminal(CommandTest):
         self.assertEqual(entry['text'], 'He was quiet today.')
         self.assertIn('from-child', entry)
 
-    def test_the_rest_of_a_line_that_the_terminal_cuts_is_asked_for(self):
+    def test_a_line_that_the_terminal_cuts_is_kept_with_a_warning(self):
         start = 'He is not breathing. ' + 'word ' * 900
         shown = self.converse(('add', 'c1.json'), ('Step', 'note\n'), ('at', '\n'), ('text', start + '\n'),
-                              ('The rest', 'The end.\n'), ('from-child', '.\n'))
-        self.assertEqual(self.read_entries()[-1]['text'], start[:4095].strip() + '\nThe end.')
-        self.assertIn('999', shown.split('from-child')[0])
+                              ('from-child', '.\n'))
+        self.assertEqual(self.read_entries()[-1]['text'], start[:4095].strip())
+        self.assertRegex(shown.split('from-child')[0], r'(?s)!!! The terminal may have cut.*999')
 
     def test_finding_danger_is_not_called_ruling_it_out(self):
         self.text('add', 'c1.json', 'facts', 'immediate-danger=no')
