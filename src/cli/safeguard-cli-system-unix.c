@@ -137,9 +137,8 @@ safeguard_cli_take_waiting_input (GString *text)
   pthread_sigmask (SIG_BLOCK, &all, &blocked_before);
   if (tcsetattr (STDIN_FILENO, TCSANOW, &by_byte) == 0)
     while (read (STDIN_FILENO, &byte, 1) > 0)
-      /* The terminal stores an earlier Ctrl+D as NUL. */
-      if (byte != '\0' && byte != by_line.c_cc[VEOF])
-        g_string_append_c (text, (char)byte);
+      /* Ctrl+D ends a line. The terminal stores an earlier one as NUL. */
+      g_string_append_c (text, byte == '\0' || byte == by_line.c_cc[VEOF] ? '\n' : (char)byte);
   tcsetattr (STDIN_FILENO, TCSANOW, &by_line);
   pthread_sigmask (SIG_SETMASK, &blocked_before, NULL);
 }

@@ -174,8 +174,9 @@ class Terminal(CommandTest):
         return shown.replace('\r\n', '\n')
 
     def test_a_pasted_note_keeps_every_line(self):
-        note = 'He was quiet today.\n\nHe told me his uncle touches him in bed.'
-        for sent in [note + '\n'], [note + '\n\x04'], [note, '\n'], [note, '\x04']:
+        note = 'He was quiet today.\n\nHe told me his uncle touches him in bed.\nHe cried.'
+        for sent in ([note + '\n'], [note + '\n\x04'], [note, '\n'], [note, '\x04'],
+                     [note[:30], note[30:] + '\n']):
             self.converse(('add', 'c1.json'), ('Step', 'note\n'), ('at', '\n'), ('text', *sent),
                           ('from-child', 'yes\n'), ('reporter', '.\n'))
             self.assertEqual(self.read_entries()[-1]['text'], note)
@@ -193,6 +194,11 @@ class Terminal(CommandTest):
                               ('from-child', '.\n'))
         self.assertEqual(self.read_entries()[-1]['text'], start[:4095].strip())
         self.assertRegex(shown.split('from-child')[0], r'(?s)!!! The terminal may have cut.*999')
+
+    def test_a_later_line_can_be_cut_too(self):
+        shown = self.converse(('add', 'c1.json'), ('Step', 'note\n'), ('at', '\n'),
+                              ('text', 'A visit\n' + 'word ' * 900 + '\n'), ('from-child', '.\n'))
+        self.assertEqual(shown.count('!!! The terminal may have cut'), 1)
 
     def test_finding_danger_is_not_called_ruling_it_out(self):
         self.text('add', 'c1.json', 'facts', 'immediate-danger=no')
