@@ -17,10 +17,3 @@ def ending_of(loss):
     ended_by = {item.ended_by for item in loss.case.result.checklist if loss.task and item.id == loss.task.id}
     return next((dict(event) for event in loss.case.record.current_events
                  if event.id in ended_by), {})
-
-
-@intended
-def abuse_is_suspected(loss):
-    """`abuse-suspected` is now a report of abuse, so the response to that replaces the task to choose one."""
-    is_protected = any(task.step == 'strategy-discussion' for task in loss.case.view.tasks)
-    return (loss.what, loss.event) == ('decide-response', 'abuse-suspected') and is_protected

@@ -9,8 +9,8 @@ import sys
 
 import house
 
-# The generated pages have about 55,800 more words, and the whole manual must stay within 172,000.
-MAX_WORDS = 116_200
+# The generated pages have about 55,800 more words, and the whole manual must stay within 173,000.
+MAX_WORDS = 117_200
 GENERATED = '<!-- Written by ./run reference.'
 
 

@@ -15,5 +15,6 @@
     <file alias="2027.01.05">2027.01.05.zip</file>
     <file alias="2027.01.06">2027.01.06.zip</file>
     <file alias="2027.01.07">2027.01.07.zip</file>
+    <file alias="2027.01.08">2027.01.08.zip</file>
   </gresource>
 </gresources>
