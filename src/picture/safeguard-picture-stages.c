@@ -2,6 +2,7 @@
 /* Draws the stages of a review or a dispute. */
 #include "safeguard-picture-private.h"
 
+#include "safeguard-list-private.h"
 #include "safeguard-proceeding-private.h"
 
 /* --- the stages so far, as a timeline */

@@ -2,6 +2,8 @@
 /* Draws periods and due dates as rows on one time axis. */
 #include "safeguard-timeline-private.h"
 
+#include "safeguard-list-private.h"
+
 /* More rows than this under one heading would be hard to read. */
 #define MAX_ROWS 40
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "safeguard-former-text-private.h"
+#include "safeguard-list-private.h"
 
 #define SOURCES "\nsources:\n"
 #define PART                                                                                       \
