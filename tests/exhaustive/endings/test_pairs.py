@@ -94,7 +94,7 @@ class Answers(unittest.TestCase):
 
 class NewPairs(unittest.TestCase):
     def test_every_kind_of_record_has_pairs(self):
-        source = (HERE.parents[1] / 'src/kinds/safeguard-kinds.c').read_text(encoding='utf-8')
+        source = (HERE.parents[2] / 'src/kinds/safeguard-kinds.c').read_text(encoding='utf-8')
         self.assertEqual(set(re.findall(r'&safeguard_kind_(\w+)', source)), set(pairs_other.STARTS))
 
     def test_every_event_and_process_is_judged(self):
