@@ -33,6 +33,9 @@ void safeguard_cli_change_resolve_due (JsonObject *self,
                                        JsonObject *corrected);
 /* Prints what to do if the change reports immediate danger, and returns whether it does. */
 gboolean safeguard_cli_change_print_danger (JsonObject *self, SafeguardCommand *command);
+/* The same for the @text of a note, on @stream. */
+gboolean
+safeguard_cli_print_danger_in_note (SafeguardCommand *command, const char *text, FILE *stream);
 /* The same for the @words of a command line that was not understood. */
 gboolean safeguard_cli_print_danger_in_arguments (SafeguardCommand *command, char *const *words);
 /* The same for any files that the @words name. */

@@ -279,6 +279,21 @@ safeguard_cli_change_print_danger (JsonObject *self, SafeguardCommand *command)
 }
 
 gboolean
+safeguard_cli_print_danger_in_note (SafeguardCommand *command, const char *text, FILE *stream)
+{
+  g_autoptr (JsonObject) note = safeguard_cli_change_new ("note");
+
+  safeguard_cli_change_set (note, command, NULL, "text", text);
+
+  g_autoptr (JsonObject) answer = ask_about_danger (note, command);
+  JsonObject *danger = safeguard_json_object (answer, "danger");
+
+  safeguard_cli_print_danger (danger, stream);
+
+  return danger != NULL;
+}
+
+gboolean
 safeguard_cli_print_danger_in_arguments (SafeguardCommand *command, char *const *words)
 {
   g_autoptr (JsonObject) change = safeguard_cli_change_new ("note");

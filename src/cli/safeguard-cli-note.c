@@ -201,6 +201,7 @@ ask (SafeguardCommand *command, JsonObject *question)
                          fact);
           return TRUE;
         }
+      safeguard_cli_print_danger_in_typed (line);
       printf ("Please type one of these: %s\n", choices);
     }
 }

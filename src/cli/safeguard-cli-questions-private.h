@@ -64,9 +64,7 @@ char *safeguard_cli_answers_dup_area (const SafeguardCliAnswers *self);
 
 /* --- at the terminal */
 
-/* Where somebody sees questions: standard output, or standard error if that goes into a file. */
-FILE *safeguard_cli_terminal (void);
-/* A paragraph there; @first as for safeguard_page_paragraph(). */
+/* Prints a paragraph at the terminal, with @first as for safeguard_page_paragraph(). */
 void safeguard_cli_say (SafeguardTone tone, const char *first, const char *format, ...)
     G_GNUC_PRINTF (3, 4);
 /* Reads a trimmed line below @hint. Returns NULL at the end of input. (transfer full) */

@@ -9,6 +9,9 @@
 /* Path separators. Windows also accepts a backslash. */
 #define SAFEGUARD_SLASHES "/" G_DIR_SEPARATOR_S
 
+/* A terminal drops the rest of a line that is longer than this. */
+#define SAFEGUARD_CLI_MAX_TYPED 4095
+
 /* Sets up the encoding of input and output, and returns the arguments from @argv. They last until
  * the program ends. (transfer none) */
 char **safeguard_cli_begin (int *argc, char **argv);
@@ -21,6 +24,8 @@ gboolean safeguard_cli_is_reader_gone (void);
 /* The number of columns in the terminal that @stream goes to, or 0 if that is not known. Its
  * height is given in the same way in @n_rows, which may be NULL. */
 guint safeguard_cli_measure_terminal (FILE *stream, guint *n_rows);
+/* Waits for a line at the terminal, and appends it. It has no newline if the input ended first. */
+void safeguard_cli_take_line (GString *text);
 /* Whether a line that was typed at the terminal has not been read yet. */
 gboolean safeguard_cli_has_waiting_input (void);
 /* Appends everything that is waiting there, even an unfinished line. */

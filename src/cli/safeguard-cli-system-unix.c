@@ -112,6 +112,17 @@ safeguard_cli_measure_terminal (FILE *stream, guint *n_rows)
   return size.ws_col;
 }
 
+void
+safeguard_cli_take_line (GString *text)
+{
+  int c = 0;
+
+  /* Ctrl+Space sends NUL, which would hide the rest of the line. */
+  while (c != '\n' && (c = getchar ()) != EOF)
+    g_string_append_c (text, c == '\0' ? ' ' : (char)c);
+  clearerr (stdin);
+}
+
 gboolean
 safeguard_cli_has_waiting_input (void)
 {

@@ -146,6 +146,18 @@ safeguard_cli_measure_terminal (FILE *stream, guint *n_rows)
   return known ? (guint)(screen.srWindow.Right - screen.srWindow.Left + 1) : 0;
 }
 
+void
+safeguard_cli_take_line (GString *text)
+{
+  int c = 0;
+
+  /* Ctrl+Space sends NUL, which would hide the rest of the line. */
+  while (c != '\n' && (c = getchar ()) != EOF)
+    if (c != '\r')
+      g_string_append_c (text, c == '\0' ? ' ' : (char)c);
+  clearerr (stdin);
+}
+
 gboolean
 safeguard_cli_has_waiting_input (void)
 {
