@@ -40,6 +40,9 @@ safeguard_cli_print_danger_in_note (SafeguardCommand *command, const char *text,
 gboolean safeguard_cli_print_danger_in_arguments (SafeguardCommand *command, char *const *words);
 /* The same for any files that the @words name. */
 void safeguard_cli_print_danger_in_files (SafeguardCommand *command, char **words);
+/* Returns the answer that saving would give, but changes nothing. */
+JsonObject *
+safeguard_cli_change_try (JsonObject *self, SafeguardCommand *command, JsonObject *schema);
 /* Locks the file, makes the change and saves it. */
 JsonObject *
 safeguard_cli_change_save (JsonObject *self, SafeguardCommand *command, JsonObject *schema);

@@ -386,6 +386,16 @@ change_file (JsonObject *self, SafeguardCommand *command, GBytes **seen, GError 
 }
 
 JsonObject *
+safeguard_cli_change_try (JsonObject *self, SafeguardCommand *command, JsonObject *schema)
+{
+  JsonObject *answer = safeguard_cli_send_file (command, "record-add", self);
+
+  name_value (self, schema, safeguard_json_object (answer, "error"));
+
+  return answer;
+}
+
+JsonObject *
 safeguard_cli_change_save (JsonObject *self, SafeguardCommand *command, JsonObject *schema)
 {
   g_autoptr (GError) error = NULL;

@@ -468,10 +468,10 @@ class Terminal(RecordTest):
         user.answer('at [', '1/10/2026')
         user.answer('heading [', '1')
         user.answer('pence [', '')
-        user.answer('pence [', '12.50')
+        self.assertIn('[wrong-type]', user.answer('pence [', '12.50'))
         self.add('received at=2026-09-01 from=health pence=5000')  # The form must not lock the file.
-        self.assertIn('[wrong-type]', user.type('.'))
         user.answer('pence [', '1250')
+        user.type('.')
         self.assertEqual(user.status(), 0)
         self.assertEqual([(event['at'], event['pence']) for event in self.events()],
                          [('2026-09-01', 5000), ('2026-10-01', 1250)])

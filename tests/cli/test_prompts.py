@@ -170,5 +170,56 @@ class Lines(PromptTest):
         self.assertIn('999', terminal.type(OVERDOSE))
 
 
+class RejectedAnswers(PromptTest):
+    def test_the_second_line_of_a_note_is_rejected_at_once(self):
+        terminal = self.start_note()
+        shown = terminal.answer(('text', 'Mia was quiet today.'), ('from-child', 'She said that her uncle touched her.'))
+        self.assertIn(NOT_SAVED, shown)
+        shown = terminal.answer(('from-child', OVERDOSE))
+        self.assertRegex(shown, f'999.*{NOT_SAVED}')
+        self.assertEqual(shown.count('IMMEDIATE DANGER'), 1)
+        self.assertNotIn(NOT_SAVED, terminal.answer(('from-child', ''), ('reporter', '.')))
+        self.assertEqual(self.stored('text', 'from-child'), [('Mia was quiet today.', None)])
+
+    def test_a_repeated_answer_is_checked_on_saving(self):
+        terminal = self.add()
+        terminal.answer(('Step', 'note'), ('at', '31 Febuary'))
+        self.assertNotIn(NOT_SAVED, terminal.answer(('at', '31 Febuary')))
+        self.assertIn(NOT_SAVED, terminal.answer(('text', 'Quiet today.'), ('from-child', '.')))
+        terminal.answer(('at', '2021-06-01'))
+        self.assertEqual(self.stored('text', 'at'), [('Quiet today.', '2021-06-01')])
+
+    def test_waiting_answers_stay_in_their_fields(self):
+        keys = 'note\r31 Febuary\rQuiet today.\r\r1\r.\r2021-06-01\r'
+        self.assertIn(NOT_SAVED, self.add(ahead=keys).shown)
+        self.assertIn(NOT_SAVED, self.add().finish(keys))
+        self.assertEqual(self.stored('text', 'reporter', 'at'), [('Quiet today.', 'teacher', '2021-06-01')] * 2)
+
+    def test_a_later_answer_can_bring_an_amount_into_range(self):
+        self.text('new', 'fund', 'f.json', '--area', 'leeds')
+        self.text('add', 'f.json', 'pledged', 'from=police', 'pence=100000', 'year=2021-22', 'at=2021-05-04')
+        terminal = Terminal(self, 'add', 'f.json')
+        answers = {'Step': 'lapsed', 'from': 'police', 'pence': '60000', 'year': '2021-22', 'reason': 'Cut'}
+        while terminal.field:
+            self.assertNotIn(NOT_SAVED, terminal.type(answers.get(terminal.field, '')))
+        self.assertEqual(self.stored('reason', 'pence', name='f.json'), [('Cut', 60000)])
+
+    def test_asking_for_the_list_is_not_a_rejected_answer(self):
+        shown = self.add().type('?')
+        self.assertIn('referral-received', shown)
+        self.assertNotIn(NOT_SAVED, shown)
+
+    def test_each_question_about_facts_says_so_too(self):
+        terminal, rejected = self.add(), set()
+        answers = {'Step': 'facts', 'signs-of-harm': 'yes', 'signs': '.'}
+        while field := terminal.field:
+            if field in ('Step', 'signs-of-harm', 'signs', 'Another fact'):
+                self.assertIn(NOT_SAVED, terminal.answer((field, 'Her uncle came to school.')))
+                rejected.add(field)
+            terminal.answer((field, answers.get(field, '')))
+        self.assertEqual(len(rejected), 4)
+        self.assertEqual(len(self.stored('signs-of-harm')), 1)
+
+
 if __name__ == '__main__':
     unittest.main()
