@@ -24,7 +24,9 @@ typedef enum
 
 static struct
 {
-  gboolean has_ended;
+  gboolean has_asked, has_ended;
+  gboolean is_scripted; /* answers were waiting before the first question */
+  gboolean has_cut_answer;
 } input;
 
 gboolean
@@ -96,10 +98,12 @@ safeguard_cli_print_danger_in_typed (const char *typed)
 
 /* --- long lines */
 
-/* The start of such a line is kept, because it may report danger. */
-static void
+/* Returns whether there are any. The start of such a line is kept, because it may report danger. */
+static gboolean
 warn_of_cut_lines (GString *typed)
 {
+  gboolean is_cut = FALSE;
+
   for (char *line = typed->str, *end; (end = strchr (line, '\n')) != NULL; line = end + 1)
     {
       if (end - line < SAFEGUARD_CLI_MAX_TYPED)
@@ -119,7 +123,10 @@ warn_of_cut_lines (GString *typed)
                                 "!!! The terminal may have cut your text after '%s'. If that "
                                 "paragraph had more, enter it separately.",
                                 g_strstrip (plain));
+      is_cut = TRUE;
     }
+
+  return is_cut;
 }
 
 /* --- one answer */
@@ -181,6 +188,9 @@ read_lines (const char *prompt, AnswerKind kind)
 static char *
 read_answer (const char *prompt, gboolean is_free_text)
 {
+  if (!input.has_asked)
+    input.is_scripted = safeguard_cli_has_waiting_input ();
+  input.has_asked = TRUE;
   for (;;)
     {
       /* A script may send all its answers before the questions appear. */
@@ -192,12 +202,15 @@ read_answer (const char *prompt, gboolean is_free_text)
 
       if (typed == NULL)
         return NULL;
-      warn_of_cut_lines (typed);
 
+      gboolean is_cut = warn_of_cut_lines (typed);
       char *answer = decode (typed->str, kind);
 
       if (answer != NULL)
-        return g_strstrip (answer);
+        {
+          input.has_cut_answer = input.has_cut_answer || is_cut;
+          return g_strstrip (answer);
+        }
       safeguard_cli_print_danger_in_typed (typed->str);
       safeguard_cli_print_line (safeguard_cli_terminal (),
                                 "That answer is not saved. It has a character that cannot be read, "
@@ -232,4 +245,36 @@ char *
 safeguard_cli_prompt_for_text (const char *question, const char *answers)
 {
   return ask (question, answers, TRUE);
+}
+
+/* --- after the last question */
+
+/* The shell would run the rest of a pasted note, and keep it in its history. */
+static void
+discard_unread_input (void)
+{
+  g_autoptr (GString) unread = g_string_new (NULL);
+
+  safeguard_cli_take_waiting_input (unread);
+  if (*g_strstrip (unread->str) == '\0')
+    return;
+  safeguard_cli_print_danger_in_typed (unread->str);
+  safeguard_cli_print_line (safeguard_cli_terminal (),
+                            "Some of what you typed or pasted was not read, and is not saved.");
+}
+
+void
+safeguard_cli_finish_prompts (void)
+{
+  if (!input.has_asked)
+    return;
+  fflush (safeguard_cli_terminal ());
+  /* A script's remaining answers are for its next command. */
+  if (!input.is_scripted)
+    discard_unread_input ();
+  /* The first warning has scrolled away. */
+  if (input.has_cut_answer)
+    safeguard_cli_print_line (
+        safeguard_cli_terminal (),
+        "!!! The end of a long paragraph may not be saved. Check it, and add the rest.");
 }

@@ -221,5 +221,41 @@ class RejectedAnswers(PromptTest):
         self.assertEqual(len(self.stored('signs-of-harm')), 1)
 
 
+class UnreadInput(PromptTest):
+    def test_the_shell_gets_none_of_a_paste(self):
+        for ending in '\r', '':
+            terminal = self.add()
+            shown = terminal.finish('Mia was quiet today.\r\rAt lunch she said that her uncle touched her.' + ending)
+            self.assertIn('not read', shown)
+            self.assertNotIn('999', shown)
+            self.assertEqual(terminal.take_unread(), '')
+
+    def test_it_is_checked_for_danger(self):
+        self.assertRegex(self.add().finish(f'\r{OVERDOSE}\r'), '999.*not read')
+
+    def test_a_spare_enter_gets_no_message(self):
+        terminal = self.start_note()
+        terminal.type('Quiet today.')
+        self.assertNotIn(NOT_SAVED, terminal.finish('.\r\r'))
+        self.assertEqual(self.stored('text'), [('Quiet today.',)])
+
+    def test_a_script_keeps_the_answers_for_its_next_command(self):
+        terminal = self.add(ahead='note\r\rQuiet today.\r.\rnote\r\rHappier.\r.\r')
+        self.assertNotIn(NOT_SAVED, terminal.shown)
+        terminal.start('add', 'r.json')
+        terminal.read(stops_at_prompt=False)
+        self.assertEqual(self.stored('text'), [('Quiet today.',), ('Happier.',)])
+
+    def test_a_command_that_asks_nothing_leaves_it(self):
+        self.assertEqual(Terminal(self, 'show', 'r.json', ahead='ls\r').take_unread(), 'ls\n')
+
+    def test_the_last_screen_has_the_warning_about_a_cut_and_any_danger(self):
+        terminal = self.start_note()
+        terminal.answer(('text', OVERDOSE + ' The café staff saw nothing.' * 170), ('from-child', '.'))
+        screen = '\n'.join(terminal.shown.splitlines()[-23:])
+        self.assertIn('long paragraph may not be saved', screen)
+        self.assertIn('IMMEDIATE DANGER', screen)
+
+
 if __name__ == '__main__':
     unittest.main()
