@@ -15,6 +15,11 @@
 #define ENABLE_VIRTUAL_TERMINAL_PROCESSING 0x0004
 #endif
 
+/* Ctrl+Z, at the start of a line. */
+#define END_OF_INPUT 0x1a
+/* A paste can arrive in parts, so wait this long for each. */
+#define PASTE_PAUSE_MS 100
+
 static UINT encoding_before;
 
 /* The shell uses the same console afterwards. */
@@ -146,31 +151,92 @@ safeguard_cli_measure_terminal (FILE *stream, guint *n_rows)
   return known ? (guint)(screen.srWindow.Right - screen.srWindow.Left + 1) : 0;
 }
 
+/* --- typed input. It is read as UTF-16, because the console's code page lacks most characters. */
+
+/* Appends @units as UTF-8, and replaces any half of a surrogate pair. */
+static void
+append_utf16 (GString *text, const GArray *units)
+{
+  const wchar_t *wide = (const wchar_t *)(const void *)units->data;
+  int size = WideCharToMultiByte (CP_UTF8, 0, wide, (int)units->len, NULL, 0, NULL, NULL);
+  gsize start = text->len;
+
+  g_string_set_size (text, start + (gsize)size);
+  WideCharToMultiByte (CP_UTF8, 0, wide, (int)units->len, text->str + start, size, NULL, NULL);
+}
+
 void
 safeguard_cli_take_line (GString *text)
 {
-  int c = 0;
+  g_autoptr (GArray) units = g_array_new (FALSE, FALSE, sizeof (wchar_t));
+  /* The console limits a line to the size of this buffer, less the line's ending. */
+  wchar_t part[SAFEGUARD_CLI_MAX_TYPED + 2];
+  gboolean is_whole = FALSE;
+  DWORD n;
 
-  /* Ctrl+Space sends NUL, which would hide the rest of the line. */
-  while (c != '\n' && (c = getchar ()) != EOF)
-    if (c != '\r')
-      g_string_append_c (text, c == '\0' ? ' ' : (char)c);
-  clearerr (stdin);
+  while (!is_whole
+         && ReadConsoleW (GetStdHandle (STD_INPUT_HANDLE), part, G_N_ELEMENTS (part), &n, NULL)
+         && n > 0)
+    {
+      for (DWORD i = 0; i < n; i++)
+        if (part[i] != L'\r' && part[i] != L'\0')
+          g_array_append_val (units, part[i]);
+      is_whole = part[n - 1] == L'\n';
+    }
+  if (units->len > 0 && g_array_index (units, wchar_t, 0) != END_OF_INPUT)
+    append_utf16 (text, units);
+}
+
+/* The character that @event types, or 0. */
+static wchar_t
+get_character (const INPUT_RECORD *event)
+{
+  const KEY_EVENT_RECORD *key = &event->Event.KeyEvent;
+
+  /* A pasted character that is not on the keyboard can arrive as a release of Alt. */
+  if (event->EventType != KEY_EVENT || !(key->bKeyDown || key->wVirtualKeyCode == VK_MENU))
+    return 0;
+
+  return key->uChar.UnicodeChar == L'\r' ? L'\n' : key->uChar.UnicodeChar;
 }
 
 gboolean
 safeguard_cli_has_waiting_input (void)
 {
-  return _kbhit () != 0;
+  HANDLE console = GetStdHandle (STD_INPUT_HANDLE);
+  DWORD n;
+
+  if (!GetNumberOfConsoleInputEvents (console, &n) || n == 0)
+    return FALSE;
+
+  g_autofree INPUT_RECORD *events = g_new (INPUT_RECORD, n);
+
+  if (PeekConsoleInputW (console, events, n, &n))
+    for (DWORD i = 0; i < n; i++)
+      if (get_character (&events[i]) == L'\n')
+        return TRUE;
+
+  return FALSE;
 }
 
 void
 safeguard_cli_take_waiting_input (GString *text)
 {
-  while (_kbhit ())
-    {
-      gunichar letter = _getwche ();
+  HANDLE console = GetStdHandle (STD_INPUT_HANDLE);
+  g_autoptr (GArray) units = g_array_new (FALSE, FALSE, sizeof (wchar_t));
+  INPUT_RECORD event;
+  DWORD n;
 
-      g_string_append_unichar (text, letter == '\r' ? '\n' : letter);
+  while (WaitForSingleObject (console, PASTE_PAUSE_MS) == WAIT_OBJECT_0
+         && ReadConsoleInputW (console, &event, 1, &n) && n == 1)
+    {
+      wchar_t unit = get_character (&event);
+
+      for (WORD i = 0; unit != 0 && i < event.Event.KeyEvent.wRepeatCount; i++)
+        {
+          g_array_append_val (units, unit);
+          _putwch (unit);
+        }
     }
+  append_utf16 (text, units);
 }
