@@ -173,7 +173,7 @@ class Lines(PromptTest):
 class RejectedAnswers(PromptTest):
     def test_the_second_line_of_a_note_is_rejected_at_once(self):
         terminal = self.start_note()
-        shown = terminal.answer(('text', 'Mia was quiet today.'), ('from-child', 'She said that her uncle touched her.'))
+        shown = terminal.answer(('text', 'Mia was quiet today.'), ('from-child', 'Her uncle touched her.'))
         self.assertIn(NOT_SAVED, shown)
         shown = terminal.answer(('from-child', OVERDOSE))
         self.assertRegex(shown, f'999.*{NOT_SAVED}')

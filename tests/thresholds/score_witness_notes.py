@@ -56,7 +56,7 @@ AREA = Area.open('leeds', now='2026-12-15T10:00')
 
 
 def read(text):
-    """Whether the answer to a first concern says to tell the designated officer, and whether it says to refer by today."""
+    """Whether the answer says to tell the designated officer, and whether it says to refer by today."""
     record = AREA.create('concern', 'r')
     record.add('note', {'at': '2026-12-15', 'text': text})
     result = record.evaluate()
@@ -68,7 +68,7 @@ def read(text):
 def main():
     for name, notes in ('Witnesses', WITNESSES), ('Allegations', ALLEGATIONS):
         accused, referred = map(sum, zip(*map(read, notes)))
-        print(f'{name}: of {len(notes)} notes, {accused} are read as an allegation, and {referred} are referred by today')
+        print(f'{name}: of {len(notes)} notes, {accused} are read as allegations and {referred} are referred by today')
 
 
 if __name__ == '__main__':
