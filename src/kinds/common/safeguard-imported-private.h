@@ -23,7 +23,3 @@ gboolean safeguard_imported_is_before_due (SafeguardEvent *start, SafeguardDayNu
 void safeguard_imported_end_stages (SafeguardPlan *plan, gconstpointer part);
 /* Removes the overdue clocks of those items from the result's parts. Call it last in evaluate(). */
 void safeguard_imported_remove_breaches (SafeguardResult *result);
-
-/* A copy of @event with another type. @to is the id of a stage or a council, or NULL. (transfer
- * full) */
-SafeguardEvent *safeguard_event_retype (SafeguardEvent *event, const char *type, const char *to);

@@ -5,7 +5,7 @@
 #include "safeguard-case-events-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-entry-order-private.h"
-#include "safeguard-history-steal-private.h"
+#include "safeguard-inference-private.h"
 #include "safeguard-record-milestones-private.h"
 #include "safeguard-step-wording-private.h"
 #include "safeguard-unused-events-private.h"
@@ -98,19 +98,6 @@ safeguard_imported_describe (const SafeguardProcedure *procedure)
   return fields;
 }
 
-SafeguardEvent *
-safeguard_event_retype (SafeguardEvent *event, const char *type, const char *to)
-{
-  g_autofree char *payload = to != NULL ? g_strdup_printf ("{\"to\":\"%s\"}", to) : g_strdup ("{}");
-  SafeguardEventParts parts = {.type = type,
-                               .when = *safeguard_event_peek_moment (event),
-                               .id = safeguard_event_get_id (event),
-                               .recorded = safeguard_event_get_recorded (event),
-                               .payload = payload};
-
-  return safeguard_event_make (&parts, NULL);
-}
-
 /* (transfer full) */
 static char *
 make_key (SafeguardEvent *event, const char *type)
@@ -184,9 +171,10 @@ safeguard_imported_read (SafeguardResult *result, const SafeguardProcedure *proc
       import.start = g_hash_table_lookup (recorded, key);
       if (import.start == NULL || (is_escalation && !reaches (import, id)))
         {
-          import.start = safeguard_event_retype (event, type, is_escalation ? id : NULL);
+          import.start = safeguard_history_infer (
+              result->context.history, i,
+              (SafeguardInference){type, is_escalation ? "to" : NULL, id});
           g_hash_table_insert (recorded, g_steal_pointer (&key), import.start);
-          safeguard_history_replace (result->context.history, i, import.start);
         }
       add_import (imports, import);
     }
