@@ -407,6 +407,22 @@ add_notices (const Search *self, guint n_from_fast_clocks)
     }
 }
 
+/* A moved event has a date that nobody entered, and may have lost some of its answers. */
+static void
+restore_entries (const Search *self)
+{
+  g_autoptr (GHashTable) moves = index_moves (self);
+  GPtrArray *entries = self->result->entries;
+
+  for (guint i = 0; i < entries->len; i++)
+    {
+      const Move *move = g_hash_table_lookup (moves, safeguard_event_get_id (entries->pdata[i]));
+
+      if (move != NULL)
+        g_set_object ((SafeguardEvent **)&entries->pdata[i], move->event);
+    }
+}
+
 SafeguardResult *
 safeguard_future_events_evaluate (SafeguardEvaluation evaluation,
                                   SafeguardHistory *history,
@@ -436,6 +452,8 @@ safeguard_future_events_evaluate (SafeguardEvaluation evaluation,
       count_early_danger (&self);
     }
   add_notices (&self, n_from_fast_clocks);
+  if (moves->len > 0)
+    restore_entries (&self);
 
   return self.result;
 }
