@@ -62,6 +62,44 @@ def first_step(record):
     return result.summary.steps[0].checklist_id, result.next_steps[0].act, result.summary.urgency
 
 
+class ClosureWhileAtRisk(unittest.TestCase):
+    def close(self, event, area=AREA):
+        record = raised(area)
+        record.add('at-risk', at='2026-11-04')
+        return record, record.add(event, at='2026-11-04')
+
+    def test_a_withdrawal_does_not_do_the_task(self):
+        record, withdrawal = self.close('withdrawn')
+        item, result = items(record)['at-risk'], record.evaluate()
+        self.assertEqual((item.state, item.done, item.ended_by), ('not-recorded', None, withdrawal))
+        self.assertEqual(result.status, 'closed')
+        self.assertIn('The child was at risk', str(result.summary))
+
+    def test_no_closure_says_that_the_risk_ended(self):
+        for event in 'resolved', 'decided':
+            item = items(self.close(event)[0])['at-risk']
+            self.assertEqual((item.state, item.done_label),
+                             ('done', 'Dispute closed after a risk to the child was reported'))
+
+    def test_the_risk_ends_when_somebody_says_so(self):
+        for event in 'withdrawn', 'resolved':
+            record, _ = self.close(event)
+            ending = record.add('at-risk-ended', at='2026-11-05')
+            item = items(record)['at-risk']
+            self.assertEqual((item.state, item.done_label, item.ended_by, str(item.done)),
+                             ('done', 'The risk has been dealt with', ending, '2026-11-05'))
+
+    def test_an_overlay_can_reword_both_endings(self):
+        with tempfile.TemporaryDirectory() as folder:
+            Path(folder, 'ours.yaml').write_text(
+                OVERLAY % 'Managers: 3 working days'
+                + 'record-steps: {dispute: {at-risk: {done-closed: Closed, ended-withdrawn: Withdrawn.}}}',
+                encoding='utf-8')
+            area = safeguard.Area.open('rutland', packs=folder, now='2026-11-05')
+        self.assertEqual(items(self.close('resolved', area)[0])['at-risk'].done_label, 'Closed')
+        self.assertEqual(items(self.close('withdrawn', area)[0])['at-risk'].ended_because, 'Withdrawn.')
+
+
 class WhoResponds(unittest.TestCase):
     def response_at(self, stage):
         with tempfile.TemporaryDirectory() as folder:
