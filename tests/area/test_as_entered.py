@@ -28,7 +28,7 @@ def notified_incident():
 class FullRecordTest(unittest.TestCase):
     def test_later_details_of_an_incident_are_listed(self):
         incident = create('incident')
-        incident.add('referral-received', at='2026-11-02', by='police', incident_date='2026-10-31', account='One injury')
+        incident.add('referral-received', at='2026-11-02', by='police', incident_date='2026-10-31', account='A burn')
         incident.add('incident-details', at='2026-11-03', incident_date='2026-10-28', account='Older injuries too')
         _, (date, title, details) = list_history(incident)
         self.assertEqual((date, title), ('3 Nov 2026', incident.describe('incident-details')['title']))
@@ -107,6 +107,25 @@ class RapidReviewTest(unittest.TestCase):
         incident.add('national-review-decided', at='2026-11-20')
         self.assertEqual(list_rows(read(incident, 'rapid-review'), CHRONOLOGY)[-1][:2],
                          ['20 Nov 2026', 'The national panel decides on a national review'])
+
+    def test_an_outcome_that_depends_on_our_suggested_rule_is_marked(self):
+        incident = notified_incident()
+        self.assertNotIn('suggested rule', read(incident, 'rapid-review'))
+        incident.add('vote', {'decision': 'commission-local-review', 'local-authority': 'yes', 'health': 'no',
+                              'police': 'yes'}, at='2026-11-20')
+        self.assertRegex(read(incident, 'rapid-review'), r'The partners voted .*\n.*suggested rule')
+
+
+class InformationRequestTest(unittest.TestCase):
+    def test_an_assumed_date_is_given_in_words(self):
+        incident = Area.open('salford', now='2022-11-05').create('incident')
+        incident.add('authority-aware', at='2022-11-02')
+        incident.add('facts', HARMED, at='2022-11-02')
+        incident.add('notification-sent', at='2022-11-03')
+        incident.add('information-requested', at='2022-11-04', agencies=['police'])
+        letter = read(incident, 'information-request', to='police')
+        self.assertIn('24 November 2022 [assumed: record when the other partners were told]', letter)
+        self.assertNotIn('assumed-', letter)
 
 
 if __name__ == '__main__':
