@@ -38,6 +38,9 @@ typedef struct
 void safeguard_topics_compile (SafeguardThresholds *thresholds, SafeguardIssueLog *log);
 /* The topics that a form offers. (transfer container) (element-type SafeguardIndicatorTopic) */
 GPtrArray *safeguard_topics_list (SafeguardThresholds *thresholds);
+/* The area's own topic, or else the model's. Returns NULL if neither has @id. */
+const SafeguardIndicatorTopic *safeguard_topics_find (SafeguardThresholds *thresholds,
+                                                      const char *id);
 /* The area's own indicator, or else the model's. Returns NULL if neither has @id. */
 const SafeguardTopicRow *safeguard_topics_find_row (SafeguardThresholds *thresholds,
                                                     const char *id);

@@ -272,6 +272,24 @@ safeguard_topics_list (SafeguardThresholds *thresholds)
   return topics;
 }
 
+static const SafeguardIndicatorTopic *
+find_topic (const GPtrArray *topics, const char *id)
+{
+  for (guint i = 0; topics != NULL && i < topics->len; i++)
+    if (g_strcmp0 (((const SafeguardIndicatorTopic *)topics->pdata[i])->id, id) == 0)
+      return topics->pdata[i];
+
+  return NULL;
+}
+
+const SafeguardIndicatorTopic *
+safeguard_topics_find (SafeguardThresholds *thresholds, const char *id)
+{
+  const SafeguardIndicatorTopic *own = find_topic (thresholds->topics, id);
+
+  return own != NULL ? own : find_topic (get_model (), id);
+}
+
 const SafeguardTopicRow *
 safeguard_topics_find_row (SafeguardThresholds *thresholds, const char *id)
 {

@@ -50,3 +50,6 @@ void safeguard_concern_write_questions (SafeguardResult *result,
 
 /* (transfer full) */
 SafeguardFields *safeguard_referral_details_describe (void);
+/* The ids in @field. A loaded record can have any value there, and one that is not text becomes "".
+ * (transfer container) */
+GPtrArray *safeguard_observed_list_ids (SafeguardEvent *event, const char *field);

@@ -49,9 +49,8 @@ safeguard_observed_describe (SafeguardThresholds *thresholds)
 
 /* --- reading the events */
 
-/* A loaded record can have any value here. One that is not text becomes "". (transfer container) */
-static GPtrArray *
-list_ids (SafeguardEvent *event, const char *field)
+GPtrArray *
+safeguard_observed_list_ids (SafeguardEvent *event, const char *field)
 {
   const SafeguardNode *value = safeguard_event_peek_field (event, field);
   GPtrArray *ids = g_ptr_array_new ();
@@ -108,7 +107,7 @@ safeguard_observed_peek (SafeguardResult *result)
       if (!safeguard_event_is_of_type (events->pdata[i], SAFEGUARD_EVENT_OBSERVED))
         continue;
 
-      g_autoptr (GPtrArray) ids = list_ids (events->pdata[i], INDICATORS);
+      g_autoptr (GPtrArray) ids = safeguard_observed_list_ids (events->pdata[i], INDICATORS);
       SafeguardThresholds *thresholds = find_rules (result, events->pdata[i]);
       SafeguardEntry entry = safeguard_entry_order_find (safeguard_entry_order_peek (result),
                                                          events->pdata[i], INDICATORS);
@@ -133,7 +132,7 @@ safeguard_observed_peek (SafeguardResult *result)
 static gboolean
 has_unknown_id (SafeguardEvent *event, SafeguardThresholds *thresholds)
 {
-  g_autoptr (GPtrArray) ids = list_ids (event, INDICATORS);
+  g_autoptr (GPtrArray) ids = safeguard_observed_list_ids (event, INDICATORS);
 
   for (guint i = 0; i < ids->len; i++)
     if (!g_str_equal (ids->pdata[i], SAFEGUARD_NOTHING_FITS)
@@ -161,8 +160,8 @@ is_in_topic (gconstpointer id, gconstpointer topic)
 gboolean
 safeguard_observed_is_unmatched (SafeguardEvent *event)
 {
-  g_autoptr (GPtrArray) ids = list_ids (event, INDICATORS);
-  g_autoptr (GPtrArray) topics = list_ids (event, TOPICS);
+  g_autoptr (GPtrArray) ids = safeguard_observed_list_ids (event, INDICATORS);
+  g_autoptr (GPtrArray) topics = safeguard_observed_list_ids (event, TOPICS);
 
   for (guint i = 0; i < topics->len; i++)
     if (!g_ptr_array_find_with_equal_func (ids, topics->pdata[i], is_in_topic, NULL))
