@@ -35,5 +35,70 @@ class ReusedReferenceTest(unittest.TestCase):
         self.assertEqual(sheets.report({'escalations.csv': log})['disputes']['raised'], 3)
 
 
+class CarriedItemTest(unittest.TestCase):
+    HEAD = 'Ref,Action,Owner,Due date,Status,Date completed\n'
+    OPEN = '1,Share the guide,Police,30/06/2025,Open,\n'
+    DONE = '1,Share the guide,Police,30/06/2025,Complete,20/06/2025\n'
+    CLOSED = '2,Book a room,Health,30/06/2025,Complete,10/06/2025\n'
+    DRAFT, AGREE = '3,Draft the plan,Health,30/09/2026,Open,\n', '4,Agree the plan,Health,30/09/2026,Open,\n'
+
+    def log(self, tabs):
+        return {'log.xlsx': {name: self.HEAD + rows for name, rows in tabs.items()}}
+
+    def check(self, tabs, expected, *answers):
+        """Expects the actions that were done, open at the end and overdue."""
+        report = sheets.report(self.log(tabs), *answers)
+        flow = report['actions_by_source']['all']
+        self.assertEqual((flow['done'], flow['open_at_the_end'], flow['late_at_the_end']), expected)
+        self.assertEqual(report['questions'], [])
+        return report
+
+    def test_the_latest_tab_counts_in_either_order(self):
+        tabs = [('14 May 2025', self.OPEN + self.CLOSED), ('17 Sep 2025', self.DONE + self.DRAFT)]
+        self.check(dict(tabs), (2, 1, 0))
+        self.check(dict(reversed(tabs)), (2, 1, 0))
+
+    def test_it_was_raised_on_the_earliest_tab(self):
+        report = self.check({'12 Feb 2025': self.OPEN, '14 May 2025': self.OPEN + self.DRAFT}, (0, 2, 1))
+        flow = report['actions_by_source']['all']
+        self.assertEqual((flow['open_at_the_start'], flow['raised']), (1, 1))
+
+    def test_a_due_date_slips_only_if_every_open_item_was_carried(self):
+        earlier, slipped = self.OPEN + self.CLOSED + self.DRAFT, self.OPEN.replace('2025', '2026')
+        self.check({'14 May 2025': earlier, '17 Sep 2025': slipped + self.DRAFT}, (1, 2, 0))
+        self.check({'14 May 2025': earlier, '17 Sep 2025': slipped + self.AGREE}, (1, 4, 1))
+
+    def test_undated_tabs_with_different_due_dates_are_a_data_error(self):
+        tabs = {'Child A': self.OPEN + self.DRAFT, 'Child B': self.DONE.replace('30/06', '30/11') + self.AGREE}
+        self.check(tabs, (1, 3, 1))
+        self.assertEqual([error['sheet'] for error in sheets.errors(sheets.year(self.log(tabs)))], ['Child A'])
+
+    def test_one_review_does_not_close_the_same_action_in_another(self):
+        tabs = {'Child A': self.OPEN + self.DRAFT, 'Child B': self.DONE + self.AGREE}
+        year = sheets.year(self.log(tabs))
+        (earlier, _, separate), = sheets.offered(year)
+        self.assertEqual(year['actions']['may_be_late_refs'], ['1'])
+        self.assertEqual(earlier, 'copy actions: log xlsx, child a = earlier')
+        self.check(tabs, (1, 3, 1), separate)
+        self.check(tabs, (1, 2, 0), earlier)
+
+    def test_a_row_that_was_copied_to_the_closed_tab_is_closed(self):
+        self.check({'Open': self.OPEN + self.DRAFT, 'Closed': self.DONE + self.CLOSED}, (2, 1, 0))
+
+    def test_a_person_says_which_tab_is_later(self):
+        tabs = {'Mine': self.DONE + self.DRAFT, 'Yours': self.OPEN + self.AGREE}
+        self.check(tabs, (1, 2, 0), 'copy actions: log xlsx, yours = earlier')
+        self.check(tabs, (0, 3, 1), 'copy actions: log xlsx, mine = earlier')
+
+    def test_a_risk_that_was_removed_in_the_end(self):
+        head = 'Ref,Date added,Risk,Owner,Likelihood,Impact,Status,Date closed\n'
+        tabs = {'Q3': head + 'R1,02/05/2025,Funding falls,Council,4,4,Live,\n'
+                             'R2,02/05/2025,Staff leave,Council,2,2,Removed 10/11/2025,\n',
+                'Q4': head + 'R1,02/05/2025,Funding falls,Council,2,4,Removed,10/02/2026\n'
+                             'R3,02/01/2026,Data is late,Health,2,2,Live,\n'}
+        risks = sheets.report({'risk register.xlsx': tabs})['risks']
+        self.assertEqual((risks['open_at_the_end'], risks['closed']), (1, 2))
+
+
 if __name__ == '__main__':
     unittest.main()

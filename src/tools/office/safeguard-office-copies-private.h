@@ -16,9 +16,12 @@ typedef struct
   SafeguardOfficeTable *table;
   SafeguardDayContext dates;
   gboolean is_log;
-  int is_called_old; /* 2 if both its file and its sheet are */
+  int is_called_old;        /* 2 if both its file and its sheet are */
+  gboolean is_said_earlier; /* by a person */
   SafeguardDayNumber latest;
-  GArray *facts; /* of SafeguardTableFact */
+  SafeguardDayNumber named; /* the date in its name, if every table of its kind has one */
+  gboolean is_named_by_day; /* and not only by a month or a quarter, whose year is a guess */
+  GArray *facts;            /* of SafeguardTableFact */
   GHashTable
       *counts; /* SafeguardTableFact.id and SafeguardTableFact.content: how many facts have it */
 } SafeguardTableCopy;
@@ -41,3 +44,31 @@ guint64 safeguard_table_copy_hash_cell (SafeguardTableCopy *copy,
 void
 safeguard_table_copy_describe (SafeguardOffice *self, SafeguardTableCopy *copy, const GArray *rows);
 void safeguard_table_copy_clear (gpointer data);
+
+/* safeguard-office-copies.c */
+/* The table's name in a line of the mapping. */
+const char *safeguard_table_copy_get_subject (SafeguardOffice *self,
+                                              const SafeguardTableCopy *copy);
+/* What that line says, or NULL. */
+const char *safeguard_table_copy_get_answer (SafeguardOffice *self, const SafeguardTableCopy *copy);
+/* Its file and sheet, for a message. */
+const char *safeguard_table_copy_get_place (SafeguardOffice *self, const SafeguardTableCopy *copy);
+/* Whether nothing shows which is newer. */
+gboolean safeguard_table_copies_are_unordered (const SafeguardTableCopy *one,
+                                               const SafeguardTableCopy *other);
+/* Leaves out @copy, or some of its rows, if it repeats a table that comes before it in @copies. */
+void safeguard_table_copy_compare (SafeguardOffice *self,
+                                   const GArray *copies,
+                                   const SafeguardTableCopy *copy);
+void safeguard_office_remove_rows (GArray *rows, const gboolean *is_removed);
+
+/* safeguard-office-table-dates.c */
+/* Finds the date that each of @copies is named after. */
+void safeguard_table_copies_find_dates (GArray *copies);
+
+/* safeguard-office-carried-items.c */
+/* Whether items of this kind may be carried from one meeting's table to the next, and updated. */
+gboolean safeguard_office_kind_is_carried (const SafeguardOfficeKind *kind);
+/* Removes each item that a later table also has, and leaves out copies. The latest of @copies must
+ * come first. */
+void safeguard_office_merge_carried_items (SafeguardOffice *self, GArray *copies);

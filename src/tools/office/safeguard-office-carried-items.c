@@ -1,0 +1,338 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Counts an item that is carried from table to table once, as the latest table has it. */
+#include "safeguard-office-copies-private.h"
+
+static const char *const carried_kinds[]
+    = {"actions", "risks", "audits", "disputes", "incidents", NULL};
+/* The fields that stay the same when an item is carried. */
+static const char *const fixed_fields[]
+    = {"owner", "group", "raised", "opened", "known", "occurred", "referred", NULL};
+/* An item's terms. If they differ, it may have slipped, or it may be the same task set again. */
+static const char *const term_fields[]
+    = {"due", "day", "planned", "likelihood", "impact", "score", NULL};
+
+typedef struct
+{
+  guint64 key; /* 0 if nothing identifies the row */
+  guint64 terms;
+  const char *title; /* folded */
+  gboolean is_closed;
+  gboolean has_code; /* a reference such as A12, and not only a number */
+  gboolean has_date_raised;
+  const SafeguardTableCopy *copy;
+  const SafeguardTableFact *fact;
+  SafeguardOfficeRow *row;
+} Item;
+
+/* What the tables that are later than the current one have. */
+typedef struct
+{
+  GHashTable *items; /* a set of Item, by key */
+  GHashTable *ids;   /* a set of the ids of their facts */
+} Later;
+
+/* The comparison of one table with the later ones. */
+typedef struct
+{
+  SafeguardOffice *office;
+  SafeguardTableCopy *copy;
+  const Later *later;
+  GArray *items;             /* of Item, one for each row */
+  gboolean is_answered;      /* the mapping has a line about it */
+  gboolean is_said_separate; /* that line is "no" */
+  gboolean has_dropped_item; /* an open item is in no later table */
+  guint n_found;             /* the items that are in a later table */
+
+  gboolean *is_carried; /* for each row */
+  guint n_carried;
+  const SafeguardTableCopy *carrier; /* a table that has some of them */
+  gboolean has_several_carriers;
+  gboolean has_stale_item; /* one that was not carried is open, or is listed later with changes */
+  const SafeguardTableCopy *unordered; /* a table that differs, and may not be later */
+  const SafeguardTableCopy *doubled;   /* a table that has an item with other terms */
+} Comparison;
+
+gboolean
+safeguard_office_kind_is_carried (const SafeguardOfficeKind *kind)
+{
+  return g_strv_contains (carried_kinds, kind->name);
+}
+
+static guint64
+hash_fields (SafeguardTableCopy *copy, const SafeguardOfficeRow *row, const char *const *fields)
+{
+  guint64 hash = 0;
+
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, copy->table->columns)
+    if (column->field != NULL && g_strv_contains (fields, column->field->name))
+      {
+        guint64 value = safeguard_table_copy_hash_cell (
+            copy, column, safeguard_office_cell (row, column->index), FALSE);
+
+        /* An empty cell is the same as a column that the table does not have. */
+        hash += value != 0 ? safeguard_hash_mix (column->field->index, value) : 0;
+      }
+
+  return hash;
+}
+
+static Item
+describe_item (SafeguardOffice *self, SafeguardTableCopy *copy, const SafeguardTableFact *fact)
+{
+  SafeguardOfficeRow *row = &g_array_index (copy->table->rows, SafeguardOfficeRow, fact->row);
+  SafeguardOfficeLine line = {self, copy->table, row, copy->dates};
+  const char *ref = safeguard_office_get_ref (&line), *title = safeguard_office_get_title (&line);
+  const char *group = safeguard_office_find_group (self, row->section);
+  Item item = {
+      .title = safeguard_office_fold_once (self, title != NULL ? title : ""),
+      .is_closed = safeguard_office_is_certainly_closed (self, copy->table, row),
+      .has_code = ref != NULL && !safeguard_office_is_number (ref),
+      .has_date_raised = *safeguard_office_get (&line, "raised") != '\0'
+                         || *safeguard_office_get (&line, "opened") != '\0',
+      .copy = copy,
+      .fact = fact,
+      .row = row,
+  };
+
+  /* Two incidents often have the same description. */
+  if (ref == NULL && (title == NULL || safeguard_office_table_is (copy->table, "incidents")))
+    return item;
+
+  /* Words may be added to a title, so with a reference only its start is in the key. */
+  g_autofree char *name
+      = ref != NULL ? g_strdup_printf ("%s %.8s", ref, item.title) : g_strdup (title);
+
+  item.key = safeguard_hash_mix (safeguard_hash_text (name),
+                                 GPOINTER_TO_SIZE (group != NULL ? group : copy->table->group))
+             + hash_fields (copy, row, fixed_fields);
+  item.terms = hash_fields (copy, row, term_fields);
+
+  return item;
+}
+
+static const Item *
+find_later (const Comparison *self, const Item *item)
+{
+  const Item *next = item->key != 0 ? g_hash_table_lookup (self->later->items, &item->key) : NULL;
+
+  return next != NULL && safeguard_office_is_same_title (item->title, next->title) ? next : NULL;
+}
+
+static void
+list_items (Comparison *self)
+{
+  SAFEGUARD_ARRAY_FOREACH (SafeguardTableFact, fact, self->copy->facts)
+    {
+      Item item = describe_item (self->office, self->copy, fact);
+
+      if (find_later (self, &item) != NULL)
+        self->n_found++;
+      else if (!item.is_closed)
+        self->has_dropped_item = TRUE;
+      g_array_append_val (self->items, item);
+    }
+}
+
+/* An item has only slipped if every open item was carried, and more than its words shows the link.
+ */
+static gboolean
+may_change_terms (const Comparison *self, const Item *item)
+{
+  gboolean were_all_carried = !self->has_dropped_item && !self->is_said_separate;
+  gboolean is_in_dated_series = self->copy->named != 0 && (item->has_code || self->n_found > 1);
+
+  return were_all_carried && !item->is_closed && (item->has_date_raised || is_in_dated_series);
+}
+
+static gboolean
+is_named_as_closed (const SafeguardTableCopy *copy)
+{
+  const SafeguardOfficeSheet *sheet = copy->table->sheet;
+
+  return safeguard_office_mentions ("done", sheet->sheet != NULL ? sheet->sheet : sheet->stem);
+}
+
+/* Two reviews' plans can have the same task, owner and due date. If nothing suggests that one list
+ * follows the other, finishing the task in one must not close it in both. */
+static gboolean
+may_be_other_plan (const Comparison *self, const Item *item, const Item *next)
+{
+  const SafeguardTableCopy *copy = self->copy;
+  gboolean is_said_older = copy->is_called_old || (self->is_answered && !self->is_said_separate);
+  gboolean would_be_closed = !item->is_closed && next->is_closed;
+  gboolean has_link
+      = copy->named != 0 || !self->has_dropped_item || is_named_as_closed (next->copy);
+
+  return safeguard_office_table_is (copy->table, "actions") && would_be_closed && !has_link
+         && !is_said_older;
+}
+
+static gboolean
+is_order_doubtful (const Item *item, const Item *next)
+{
+  const SafeguardTableCopy *copy = item->copy;
+  gboolean would_reopen = item->is_closed && !next->is_closed;
+  gboolean is_clearly_earlier = copy->is_called_old || copy->is_named_by_day;
+
+  return safeguard_table_copies_are_unordered (copy, next->copy)
+         || (would_reopen && !is_clearly_earlier);
+}
+
+static void
+carry (Comparison *self, const Item *item, const Item *next)
+{
+  SafeguardTableCopy *copy = self->copy;
+  SafeguardDayNumber listed = safeguard_office_get_day_above (
+      &(SafeguardOfficeLine){self->office, copy->table, item->row, copy->dates});
+
+  self->is_carried[item->fact->row] = TRUE;
+  self->n_carried++;
+  self->has_several_carriers |= self->carrier != NULL && self->carrier != next->copy;
+  self->carrier = next->copy;
+  if (listed != 0 && (next->row->first_listed == 0 || listed < next->row->first_listed))
+    next->row->first_listed = listed;
+  if (item->fact->content != next->fact->content && is_order_doubtful (item, next))
+    self->unordered = next->copy;
+}
+
+static void
+compare_item (Comparison *self, const Item *item)
+{
+  const Item *next = find_later (self, item);
+
+  if (next != NULL && item->terms != next->terms && !may_change_terms (self, item))
+    {
+      if (!item->is_closed && self->copy->named == 0 && !self->is_said_separate)
+        self->doubled = next->copy;
+    }
+  else if (next != NULL && may_be_other_plan (self, item, next))
+    {
+      item->row->is_separate = TRUE;
+      self->unordered = next->copy;
+    }
+  else if (next != NULL)
+    {
+      carry (self, item, next);
+      return;
+    }
+  self->has_stale_item
+      |= !item->is_closed || g_hash_table_contains (self->later->ids, &item->fact->id);
+}
+
+/* A table is not a copy if its items went to several others, or if only it has those that closed.
+ */
+static gboolean
+may_be_copy (const Comparison *self)
+{
+  gboolean is_said_copy
+      = self->copy->is_called_old || (self->is_answered && !self->copy->is_said_earlier);
+  gboolean is_all_in_one_table = self->n_carried == self->items->len && !self->has_several_carriers;
+
+  return is_said_copy || is_all_in_one_table || self->has_stale_item;
+}
+
+static void
+ask_which_is_later (SafeguardOffice *self,
+                    const SafeguardTableCopy *copy,
+                    const SafeguardTableCopy *other)
+{
+  g_autoptr (GPtrArray) answers = g_ptr_array_new ();
+  const char *subject = safeguard_table_copy_get_subject (self, copy);
+
+  safeguard_office_add_answer (self, answers, "yes", "copy %s = earlier", subject);
+  safeguard_office_add_answer (self, answers, "no, it is the earlier one", "copy %s = earlier",
+                               safeguard_table_copy_get_subject (self, other));
+  safeguard_office_add_answer (self, answers, "neither, they are separate lists", "copy %s = no",
+                               subject);
+
+  SafeguardYearQuestion *question = safeguard_office_ask (
+      self, safeguard_office_table_place (copy->table, NULL),
+      safeguard_office_print (
+          self,
+          "Some items in %s are different in %s. Is the second of these the later "
+          "list? A date in each sheet's name would show this.",
+          safeguard_table_copy_get_place (self, copy),
+          safeguard_table_copy_get_place (self, other)),
+      answers);
+
+  question->kind = copy->table->kind->name;
+  question->n_affected++;
+  question->is_about_values = TRUE;
+}
+
+static void
+report (const Comparison *self)
+{
+  SafeguardCellPlace at = safeguard_office_table_place (self->copy->table, NULL);
+
+  if (self->unordered != NULL && !self->is_answered)
+    ask_which_is_later (self->office, self->copy, self->unordered);
+  if (self->doubled != NULL)
+    safeguard_office_remark (self->office, SAFEGUARD_YEAR_REMARK_FAULT, at,
+                             "some items are also in %s with another date or score, so they count "
+                             "twice. If they are the same, name each sheet as in 'Jul 2025'",
+                             safeguard_table_copy_get_place (self->office, self->doubled));
+  if (self->n_carried > 0)
+    safeguard_office_remark (self->office, SAFEGUARD_YEAR_REMARK_READ_AS, at,
+                             "items that are also in a later table are counted there: %u of %u",
+                             self->n_carried, self->items->len);
+}
+
+/* Removes the rows that were carried, and adds the other items to @later. */
+static void
+keep_own_items (const Comparison *self, Later *later)
+{
+  GArray *rows = self->copy->table->rows;
+  guint n_kept = 0;
+
+  safeguard_office_remove_rows (rows, self->is_carried);
+  SAFEGUARD_ARRAY_FOREACH (Item, item, self->items)
+    if (!self->is_carried[item->fact->row])
+      {
+        item->row = &g_array_index (rows, SafeguardOfficeRow, n_kept++);
+        g_hash_table_add (later->items, g_memdup2 (item, sizeof *item));
+      }
+}
+
+static void
+merge_table (SafeguardOffice *office, const GArray *copies, SafeguardTableCopy *copy, Later *later)
+{
+  const char *answer = safeguard_table_copy_get_answer (office, copy);
+  g_autoptr (GArray) items = g_array_sized_new (FALSE, FALSE, sizeof (Item), copy->facts->len);
+  g_autofree gboolean *is_carried = g_new0 (gboolean, copy->table->rows->len + 1);
+  Comparison self = {office,
+                     copy,
+                     later,
+                     items,
+                     .is_answered = answer != NULL,
+                     .is_said_separate = answer != NULL && safeguard_office_says ("no", answer),
+                     .is_carried = is_carried};
+
+  list_items (&self);
+  SAFEGUARD_ARRAY_FOREACH (Item, item, items)
+    compare_item (&self, item);
+  if (may_be_copy (&self))
+    safeguard_table_copy_compare (office, copies, copy);
+  if (copy->table->is_left_out)
+    return;
+  report (&self);
+  keep_own_items (&self, later);
+}
+
+void
+safeguard_office_merge_carried_items (SafeguardOffice *self, GArray *copies)
+{
+  g_autoptr (GHashTable) items = g_hash_table_new_full (g_int64_hash, g_int64_equal, g_free, NULL);
+  g_autoptr (GHashTable) ids = g_hash_table_new (g_int64_hash, g_int64_equal);
+  Later later = {items, ids};
+
+  SAFEGUARD_ARRAY_FOREACH (SafeguardTableCopy, copy, copies)
+    {
+      if (copy->is_log)
+        merge_table (self, copies, copy, &later);
+      else
+        safeguard_table_copy_compare (self, copies, copy);
+      SAFEGUARD_ARRAY_FOREACH (SafeguardTableFact, fact, copy->facts)
+        g_hash_table_add (ids, &fact->id);
+    }
+}
