@@ -100,5 +100,24 @@ class CarriedItemTest(unittest.TestCase):
         self.assertEqual((risks['open_at_the_end'], risks['closed']), (1, 2))
 
 
+class SessionTest(unittest.TestCase):
+    def check(self, slots, expected):
+        rows = ''.join(f'12/05/2025,Neglect,{slot}\n' for slot in slots)
+        training = sheets.report({'training.csv': 'Date,Course,Time,Venue,Attended\n' + rows})['training']
+        self.assertEqual((training['courses_held'], training['came']), expected)
+
+    def test_another_time_or_place_is_another_session(self):
+        self.check(['09:30,Hall,22', '13:30,Hall,18', '13:30,Library,7'], (3, 47))
+
+    def test_a_time_is_the_same_however_it_is_typed(self):
+        self.check(['13:30,,17', '1.30pm,,18', '9am,,5', '09:00,,5'], (2, 23))
+
+    def test_an_empty_cell_is_not_a_difference(self):
+        self.check(['09:30,,18', '09:30,Hall,18', ',Hall,18', ',,18'], (1, 18))
+
+    def test_a_row_with_no_attendance_is_not_a_session(self):
+        self.check(['09:30,Hall,', '13:30,Library,18'], (1, 18))
+
+
 if __name__ == '__main__':
     unittest.main()
