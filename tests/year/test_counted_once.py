@@ -119,5 +119,15 @@ class SessionTest(unittest.TestCase):
         self.check(['09:30,Hall,', '13:30,Library,18'], (1, 18))
 
 
+class RegisterTest(unittest.TestCase):
+    def test_registers_for_different_dates_are_not_copies_unless_one_is_old(self):
+        register = 'Organisation,Attendance\nCouncil,Present\nPolice,Apologies\nHealth,Present\n'
+        for name, expected in ('17 Sep 2025', (4, 6)), ('15 May 2025 (old)', (2, 3)):
+            with self.subTest(name):
+                report = sheets.report({'Executive attendance.xlsx': {'14 May 2025': register, name: register}})
+                seats = report['attendance']['all']['all']
+                self.assertEqual((seats['present'], seats['expected']), expected)
+
+
 if __name__ == '__main__':
     unittest.main()
