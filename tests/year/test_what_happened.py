@@ -1,0 +1,50 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""A business unit's sheets must not be read as saying that more happened, or less, than they record."""
+import json
+import unittest
+
+import sheets
+
+
+def count_courses(files):
+    training = sheets.report(files)['training']
+    return training['courses_held'], training['came']
+
+
+class PlannedTest(unittest.TestCase):
+    MEETINGS = {'meetings.csv': 'Meeting,Group,Date,State\nM1,Executive,15/05/2025,Held\nM2,Executive,10/07/2025,\n'
+                                'M3,Executive,09/10/2025,Scheduled\nM4,Executive,15/01/2026,Planned\n'}
+    COURSES = {'training.csv': 'Date,Course,Status,Attended\n12/05/2025,Neglect,Planned,18\n'
+                               '12/06/2025,Safer sleep,Booked,\n12/07/2025,Exploitation,Planned,\n'
+                               '12/07/2025,Exploitation,Delivered,\n'}
+
+    def count_held(self, files):
+        return sheets.report(files)['tables']['meetings']['rows'][0]['held']
+
+    def test_a_planned_meeting_was_not_held(self):
+        self.assertEqual(self.count_held(self.MEETINGS), 2)
+
+    def test_attendance_or_another_row_shows_that_it_was(self):
+        self.assertEqual(self.count_held({
+            'meetings.csv': self.MEETINGS['meetings.csv'] + 'M1,Executive,15/05/2025,Planned\n',
+            'attendance.csv': 'Group,Date,Agency,Present\nExecutive,09/10/2025,Police,Yes\n'}), 3)
+
+    def test_a_stored_meeting_shows_that_it_was(self):
+        events = [{'id': 'e1', 'type': 'opened', 'at': '2026-01-15T10:00', 'body': 'executive'},
+                  {'id': 'e2', 'type': 'attended', 'at': '2026-01-15T10:00', 'person': 'A', 'agency': 'police'}]
+        stored = {'safeguard-record': 1, 'kind': 'meeting', 'id': 'm-4', 'area': 'leeds', 'events': events}
+        files = {**self.MEETINGS, 'm-4.json': json.dumps(stored)}
+        self.assertEqual(self.count_held(files), 3)
+        self.assertEqual([error['row'] for error in sheets.errors(sheets.year(files))], [4])
+
+    def test_a_planned_course_needs_attendance_or_another_row(self):
+        self.assertEqual(count_courses(self.COURSES), (2, 18))
+
+    def test_it_is_a_data_error_once_its_date_has_passed(self):
+        errors = sheets.errors(sheets.year({**self.MEETINGS, **self.COURSES}, on='2026-01-15'))
+        self.assertCountEqual([(error['file'], error['row']) for error in errors],
+                              [('meetings.csv', 4), ('training.csv', 3)])
+
+
+if __name__ == '__main__':
+    unittest.main()
