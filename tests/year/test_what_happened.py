@@ -46,5 +46,15 @@ class PlannedTest(unittest.TestCase):
                               [('meetings.csv', 4), ('training.csv', 3)])
 
 
+class CommentTest(unittest.TestCase):
+    def test_only_a_comment_about_the_course_cancels_it(self):
+        ran = ['Two cancelled on the day', 'Good day. 3 delegates cancelled', 'Rescheduled from May']
+        cancelled = ['Course cancelled', 'Day 2 cancelled', 'Only 12 booked so cancelled',
+                     'Postponed from May to the autumn']
+        # Each course has its own power of two, so the total shows which were counted.
+        rows = ''.join(f'1{i}/06/2025,Neglect,{2 ** i},{text}\n' for i, text in enumerate(ran + cancelled))
+        self.assertEqual(count_courses({'training.csv': 'Date,Course,Attended,Comments\n' + rows}), (3, 7))
+
+
 if __name__ == '__main__':
     unittest.main()
