@@ -56,5 +56,35 @@ class CommentTest(unittest.TestCase):
         self.assertEqual(count_courses({'training.csv': 'Date,Course,Attended,Comments\n' + rows}), (3, 7))
 
 
+class RegisterTest(unittest.TestCase):
+    TICKS = {'Executive attendance.csv': 'Date,Organisation,Attended\n14/05/2025,Council,✓\n14 May 2025,Police,\n'
+                                         '17/09/2025,Council,✓\n17/09/2025,Police,✓\n'
+                                         '11/03/2026,Council,\n11/03/2026,Police,\n'}
+
+    def check(self, files, expected, *answers):
+        report = sheets.report(files, *answers)
+        seats = report['attendance']['all']['all']
+        self.assertEqual((seats['present'], seats['expected']), expected)
+        self.assertEqual(report['questions'], [])
+
+    def test_a_blank_among_ticks_is_asked_about_if_somebody_came(self):
+        self.assertIn('mark blank = absent', sheets.offered(sheets.report(self.TICKS))[0])
+        self.check(self.TICKS, (3, 4), 'mark blank = absent')
+        self.check(self.TICKS, (3, 3), 'mark blank = not expected')
+
+    def test_an_agency_with_no_mark_is_a_row(self):
+        register = 'Organisation,Attendance\nKent County Council,✓\nKent Police\nNHS Kent and Medway ICB,✓\n'
+        self.check({'Executive attendance.xlsx': {'14 May 2025': register}}, (2, 3), 'mark blank = absent')
+
+    def test_a_sector_above_its_agency_is_not_a_row(self):
+        register = 'Organisation,Attendance\nKent Police,✓\nHealth\nNHS Kent and Medway ICB,✓\n'
+        self.check({'Executive attendance.xlsx': {'14 May 2025': register}}, (2, 2))
+
+    def test_a_blank_is_not_an_absence_if_another_tab_shows_absences(self):
+        tabs = {'14 May 2025': 'Organisation,Attendance\nCouncil,Present\nPolice,Apologies\nCafcass,Absent\n',
+                '17 Sep 2025': 'Organisation,Attendance\nCouncil,Present\nPolice,Present\nCafcass,\n'}
+        self.check({'Executive attendance.xlsx': tabs}, (3, 5))
+
+
 if __name__ == '__main__':
     unittest.main()
