@@ -85,6 +85,23 @@ class RegisterTest(unittest.TestCase):
                 '17 Sep 2025': 'Organisation,Attendance\nCouncil,Present\nPolice,Present\nCafcass,\n'}
         self.check({'Executive attendance.xlsx': tabs}, (3, 5))
 
+    def test_the_row_under_a_joiner_is_not_headings(self):
+        register = ('Name,Organisation,14/05/2025,17/09/2025,10/12/2025,11/03/2026\n'
+                    'A Birch,Leeds City Council,Present,Present,Present,Present\n'
+                    'G Hale,West Yorkshire Police,,,Present,Present\n'
+                    'D Eze,NHS West Yorkshire ICB,Present,Deputy,Present,Apologies\n')
+        self.check({'Executive register.csv': register}, (9, 10), 'mark blank = not expected')
+
+    def test_a_second_register_can_follow_directly(self):
+        register = ('Organisation,14/05/2025,17/09/2025\nCouncil,Present,Absent\nPolice,Present,Present\n'
+                    'Organisation,10/12/2025,Cancelled\nCouncil,Present,\nPolice,Absent,\n')
+        self.check({'Executive attendance.csv': register}, (4, 6))
+
+    def test_a_list_can_follow_a_leaver_directly(self):
+        register = ('Organisation,14/05/2025,17/09/2025\nCouncil,Present,Absent\nPolice,Present,Present\n'
+                    'Cafcass,n/a,n/a\nDate,Present,Apologies\n10/12/2025,Council; Health,Police\n')
+        self.check({'Executive attendance.csv': register}, (5, 7))
+
 
 if __name__ == '__main__':
     unittest.main()
