@@ -42,7 +42,7 @@ class UnknownTest(unittest.TestCase):
     def test_actions(self):
         for text, unknown in (
                 ('Action,Owner,Raised,Due,Finished\nAsk,Police,01/05/2025,01/06/2025,\n', set()),
-                ('Action,Owner,Due,Finished\nAsk,Police,01/06/2025,\n', {'raised'}),
+                ('Action,Owner,Due,Finished\nAsk,Police,01/06/2025,\n', {'open_at_the_start', 'raised'}),
                 ('Action,Owner,Raised,Finished\nAsk,Police,01/05/2025,\n', {'late_at_the_end', 'done_in_time'}),
                 ('Action,Owner,Raised,Due,Status\nAsk,Police,01/05/2025,01/06/2025,Open\n'
                  'Write,Police,01/05/2025,01/06/2025,Done\n', {'done', 'done_in_time', 'done_with_a_due_day'}),

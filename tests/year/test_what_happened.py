@@ -103,5 +103,21 @@ class RegisterTest(unittest.TestCase):
         self.check({'Executive attendance.csv': register}, (5, 7))
 
 
+class OpenAtStartTest(unittest.TestCase):
+    def count(self, tab, due):
+        log = f'Ref,Action,Owner,Due date,Status\nA1,Share the guide,Police,{due},Open\n'
+        flow = sheets.report({'action log.xlsx': {tab: log}})['actions_by_source']['all']
+        self.assertEqual(flow['open_at_the_end'], 1)
+        return flow['open_at_the_start']
+
+    def test_it_is_unknown_if_an_action_has_no_date_raised(self):
+        self.assertIsNone(self.count('2025-26', '30/06/2025'))
+
+    def test_an_undated_action_may_be_clearly_older(self):
+        for tab, due in ('Actions', '31/03/2025'), ('2024-25', '30/06/2025'), ('Brought forward', '30/06/2025'):
+            with self.subTest(tab):
+                self.assertEqual(self.count(tab, due), 1)
+
+
 if __name__ == '__main__':
     unittest.main()
