@@ -119,5 +119,27 @@ class OpenAtStartTest(unittest.TestCase):
                 self.assertEqual(self.count(tab, due), 1)
 
 
+class QuarterTest(unittest.TestCase):
+    def read(self, old, new):
+        table = (f'Ref,Indicator,Agency,{old}Q3,{old}Q4,{new}Q1,{new}Q2,{new}Q3\n'
+                 'F1,Referrals,Council,400,420,390,375,450\n')
+        return sheets.year({'figures.csv': table}, on='2026-01-20')
+
+    def figures(self, answer):
+        return answer['tables']['figures']['rows']
+
+    def test_a_year_without_its_dash_gives_the_same_figures(self):
+        expected = self.figures(self.read('2024-25 ', '2025-26 '))
+        self.assertIn(450, expected[0].values())
+        for years in ('202425 ', '202526 '), ('2024.25 ', '2025.26 '), ('FY2425 ', 'FY2526 '):
+            with self.subTest(years):
+                self.assertEqual(self.figures(self.read(*years)), expected)
+
+    def test_a_quarter_that_comes_round_again_gives_no_figures(self):
+        answer = self.read('', '')
+        self.assertEqual([error['column'] for error in sheets.errors(answer)], [8])
+        self.assertFalse({400, 420, 390, 375, 450} & {cell for row in self.figures(answer) for cell in row.values()})
+
+
 if __name__ == '__main__':
     unittest.main()
