@@ -1,0 +1,39 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Who paid into the pooled fund, and what for. Amounts here are in pounds."""
+import unittest
+
+import sheets
+
+BOOK = 'Date,Payee,Category,Money in,Money out\n'
+STAFF = '26/09/2025,Payroll,Staffing,,120000\n'
+
+
+def ledger(text, *answers):
+    return sheets.report({'ledger.csv': text}, *answers)
+
+
+class PayerTest(unittest.TestCase):
+    ROWS = ('Date,Partner,Description,Income,Expenditure\n22/04/2025,Leeds City Council,Annual contribution,90000,\n'
+            '14/07/2025,West Yorkshire Police,Annual contribution,15000,\n26/09/2025,,Salaries,,120000\n')
+
+    def paid(self, *given):
+        return {name: row['paid'] for name, row in ledger(*given)['fund']['contributions'].items()}
+
+    def test_the_column_that_names_the_partners_says_who_paid(self):
+        self.assertEqual(self.paid(self.ROWS), {'Leeds City Council': 90000, 'West Yorkshire Police': 15000})
+
+    def test_one_partner_is_not_enough(self):
+        self.assertEqual(self.paid(self.ROWS.replace('West Yorkshire Police', 'Leeds City Council')),
+                         {'Annual contribution': 105000})
+
+    def test_a_confirmed_column_is_kept(self):
+        self.assertEqual(self.paid(self.ROWS, 'column fund: description = party'), {'Annual contribution': 105000})
+
+    def test_a_column_that_names_a_partner_is_kept(self):
+        rows = (BOOK[:-1] + ',Chased by\n14/07/2025,Kent Police,Contribution,15000,,Health\n'
+                '20/07/2025,Probation Service,Contribution,3000,,Council\n')
+        self.assertEqual(self.paid(rows), {'Kent Police': 15000, 'Probation Service': 3000})
+
+
+if __name__ == '__main__':
+    unittest.main()
