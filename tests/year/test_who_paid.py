@@ -35,5 +35,16 @@ class PayerTest(unittest.TestCase):
         self.assertEqual(self.paid(rows), {'Kent Police': 15000, 'Probation Service': 3000})
 
 
+class LargestContributionTest(unittest.TestCase):
+    def test_it_is_named_only_if_the_council_has_a_row(self):
+        rows = (BOOK + '09/06/2025,NHS West Yorkshire ICB,Contribution,40000,\n'
+                '14/07/2025,West Yorkshire Police,Contribution,15000,\n' + STAFF)
+        without = sheets.page({'ledger.csv': rows})
+        self.assertIn('£55,000', without)
+        self.assertNotIn('largest contribution', without)
+        self.assertIn('largest contribution was £90,000',
+                      sheets.page({'ledger.csv': rows + '22/10/2025,Leeds City Council,Contribution,90000,\n'}))
+
+
 if __name__ == '__main__':
     unittest.main()
