@@ -46,5 +46,30 @@ class LargestContributionTest(unittest.TestCase):
                       sheets.page({'ledger.csv': rows + '22/10/2025,Leeds City Council,Contribution,90000,\n'}))
 
 
+class UnexplainedIncomeTest(unittest.TestCase):
+    ROWS = '09/06/2025,NHS West Yorkshire ICB,Income,40000,\n14/07/2025,West Yorkshire Police,Income,15000,\n'
+
+    def check(self, text, expected, *answers):
+        report = ledger(text, *answers)
+        self.assertEqual((report['fund']['contributions_paid'] or 0, report['fund']['other_income'] or 0), expected)
+        self.assertEqual(report['questions'], [])
+
+    def test_two_partners_with_no_contribution_are_asked_about_although_the_totals_agree(self):
+        text = BOOK + self.ROWS + STAFF
+        totals = ['money spent in 2025-26 = 120000', 'money received in 2025-26 = 55000']
+        (income, contribution), = sheets.offered(ledger(text, *totals))
+        self.check(text, (0, 55000), income)
+        self.check(text, (55000, 0), contribution)
+
+    def test_fees_and_contributions_under_another_heading_need_no_question(self):
+        self.check(BOOK + self.ROWS.replace('Income', 'Course fees') + STAFF, (0, 55000))
+        self.check(BOOK + self.ROWS + '22/04/2025,Leeds City Council,Contribution,90000,\n', (90000, 55000))
+
+    def test_the_answer_leaves_fees_and_other_payers_as_other_income(self):
+        text = ('Date,Payee,Category,Money in,Money out,Description\n' + self.ROWS
+                + '20/11/2025,West Yorkshire Police,Income,300,,Course fees\n21/11/2025,Ticket Barn Ltd,Income,50,\n')
+        self.check(text, (55000, 350), 'money agencies under income = contribution')
+
+
 if __name__ == '__main__':
     unittest.main()

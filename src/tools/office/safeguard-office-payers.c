@@ -81,3 +81,89 @@ safeguard_office_find_payers (SafeguardOffice *self,
 
   return best;
 }
+
+/* A key for the heading that a receipt was paid under. */
+static const char *
+name_heading (SafeguardOffice *self, const SafeguardYearEntry *entry)
+{
+  return safeguard_office_key (self, entry->purpose != NULL ? entry->purpose : "");
+}
+
+static const char *
+name_subject (SafeguardOffice *self, const char *heading)
+{
+  return safeguard_office_print (self, "agencies under %s",
+                                 *heading != '\0' ? heading : "no purpose");
+}
+
+static void
+ask_about_heading (SafeguardOffice *self, const SafeguardYearEntry *entry, const char *subject)
+{
+  g_autoptr (GPtrArray) answers = g_ptr_array_new ();
+
+  safeguard_office_add_answer (self, answers, "other income", "money %s = income", subject);
+  safeguard_office_add_answer (self, answers, "contributions", "money %s = contribution", subject);
+  safeguard_office_ask_about_money (self, entry->at,
+                                    "A safeguarding partner paid this, and has no "
+                                    "contribution. What are agencies' payments like this one?",
+                                    answers);
+}
+
+static void
+count_as_contribution (SafeguardOffice *self, SafeguardYearEntry *entry)
+{
+  g_autoptr (SafeguardOrganisation) who = safeguard_organisation_resolve (NULL, entry->party);
+
+  if (who->kind == NULL)
+    return;
+  entry->kind = SAFEGUARD_ENTRY_CONTRIBUTION;
+  entry->party = safeguard_office_find_contributor (self, entry->party);
+}
+
+/* Returns the partners that have a contribution, and adds the headings of those to @headings. */
+static Partners
+find_contributors (SafeguardOffice *self, GHashTable *headings)
+{
+  g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
+  Partners found = 0;
+
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearEntry, entry, self->records->entries)
+    if (entry->kind == SAFEGUARD_ENTRY_CONTRIBUTION)
+      {
+        g_hash_table_add (headings, (gpointer)name_heading (self, entry));
+        if (entry->party != NULL && g_hash_table_add (seen, (gpointer)entry->party))
+          found |= find_partner (entry->party);
+      }
+
+  return found;
+}
+
+void
+safeguard_office_check_receipts (SafeguardOffice *self, const GArray *unexplained)
+{
+  g_autoptr (GHashTable) contribution_headings = g_hash_table_new (NULL, NULL);
+  g_autoptr (GHashTable) payers = g_hash_table_new (NULL, NULL); /* from a heading to Partners */
+  Partners contributors = find_contributors (self, contribution_headings);
+
+  SAFEGUARD_ARRAY_FOREACH (const guint, index, unexplained)
+    {
+      SafeguardYearEntry *entry
+          = &g_array_index (self->records->entries, SafeguardYearEntry, *index);
+      const char *heading = name_heading (self, entry), *subject = name_subject (self, heading);
+      const char *answer = safeguard_office_get_mapped (self, "money", subject);
+      gboolean has_other_heading = g_hash_table_size (contribution_headings) > 0
+                                   && !g_hash_table_contains (contribution_headings, heading);
+
+      if (g_strcmp0 (answer, "contribution") == 0)
+        count_as_contribution (self, entry);
+      if (answer != NULL || has_other_heading)
+        continue;
+
+      Partners partner = find_partner (entry->party) & ~contributors;
+      Partners so_far = partner | GPOINTER_TO_UINT (g_hash_table_lookup (payers, heading));
+
+      g_hash_table_insert (payers, (gpointer)heading, GUINT_TO_POINTER (so_far));
+      if (partner != 0 && count_partners (so_far) >= 2)
+        ask_about_heading (self, entry, subject);
+    }
+}
