@@ -71,5 +71,24 @@ class UnexplainedIncomeTest(unittest.TestCase):
         self.check(text, (55000, 350), 'money agencies under income = contribution')
 
 
+class CreditTest(unittest.TestCase):
+    def read(self, payer, *answers):
+        return ledger('Date,Supplier,Purpose,Debit,Credit\n10/04/2025,Kent Police,Contribution,,20000\n'
+                      f'12/05/2025,Acme Learning Ltd,Training,6000,\n21/06/2025,{payer},Training,,1800\n', *answers)
+
+    def check(self, report, expected):
+        self.assertEqual((report['fund']['other_income'] or 0, report['fund']['spending']), expected)
+        self.assertEqual(report['questions'], [])
+
+    def test_a_credit_from_somebody_who_was_never_paid_is_asked_about(self):
+        (refund, income), = sheets.offered(self.read('Ticket Barn Ltd'))
+        self.check(self.read('Ticket Barn Ltd', refund), (0, 4200))
+        self.check(self.read('Ticket Barn Ltd', income), (1800, 6000))
+
+    def test_a_credit_from_the_payee_or_a_journal_is_a_refund(self):
+        self.check(self.read('Acme CN 112'), (0, 4200))
+        self.check(self.read('Journal 4471'), (0, 4200))
+
+
 if __name__ == '__main__':
     unittest.main()
