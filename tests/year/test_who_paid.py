@@ -90,5 +90,14 @@ class CreditTest(unittest.TestCase):
         self.check(self.read('Journal 4471'), (0, 4200))
 
 
+class ConfirmedSpendingTest(unittest.TestCase):
+    def test_a_column_that_is_confirmed_as_spending_counts(self):
+        orders = ('PO number,Supplier,Heading,Order value,Paid,Date paid\nPO410,Elm Web,Website,6000,6000,15/04/2025\n'
+                  'PO411,Birch Learning,Training,3000,3000,19/05/2025\nPO412,Damson Reviews,Reviews,5000,,\n')
+        report = sheets.report({'spend.csv': orders}, 'column fund: order value = committed',
+                               'column fund: paid in date paid, heading, order value, paid, po number, supplier = out')
+        self.assertEqual(report['fund']['spending'], 9000)
+
+
 if __name__ == '__main__':
     unittest.main()
