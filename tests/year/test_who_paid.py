@@ -99,5 +99,20 @@ class ConfirmedSpendingTest(unittest.TestCase):
         self.assertEqual(report['fund']['spending'], 9000)
 
 
+class ReversedSignTest(unittest.TestCase):
+    def test_the_total_is_offered_with_the_sign_of_the_sheets(self):
+        text = BOOK + '01/04/2025,,Balance b/f,-500,\n' + STAFF
+        given = ['money spent in 2025-26 = (120,000)', 'money brought forward in 2025-26 = 500']
+        lines = sorted(line for line, in sheets.offered(ledger(text, *given)))
+        self.assertEqual(lines, ['money brought forward in 2025-26 = -£500', 'money spent in 2025-26 = £120,000'])
+        answered = sheets.year({'ledger.csv': text}, *given, *lines)
+        self.assertEqual((answered['questions'], sheets.errors(answered)), ([], []))
+        self.assertTrue(ledger(text, *given, *lines)['fund']['checked'])
+
+    def test_negative_spending_in_the_sheets_is_not_offered(self):
+        report = ledger(BOOK + STAFF.replace('120000', '-120000'), 'money spent in 2025-26 = 120000')
+        self.assertIn(['money spent in 2025-26 without its rows = £120,000'], sheets.offered(report))
+
+
 if __name__ == '__main__':
     unittest.main()

@@ -97,6 +97,13 @@ report_replaced (SafeguardOffice *self,
                            ignored->at.row, name, its_amount, used_amount);
 }
 
+/* The answer to the question about a total's sign is saved below the line that it corrects. */
+static gboolean
+corrects_sign (const SafeguardFinanceTotal *used, const SafeguardFinanceTotal *earlier)
+{
+  return used->pence == -earlier->pence && !used->is_without_rows && !earlier->is_without_rows;
+}
+
 /* The last line for a subject is used, as for any other answer. A line "without its rows" approves
  * only its own amount, so a plain total outranks it wherever it is. */
 void
@@ -120,7 +127,7 @@ safeguard_office_merge_finance_totals (SafeguardOffice *self)
           g_array_append_vals (totals, line, 1);
         else if (used->pence == line->pence)
           used->is_without_rows |= line->is_without_rows;
-        else
+        else if (!corrects_sign (used, line))
           report_replaced (self, line, used);
       }
   self->records->finance_totals = totals;

@@ -212,7 +212,7 @@ safeguard_report_list_wanted_totals (const SafeguardYearlyReport *self)
                                                    {"asks", "Question"},
                                                    {"line", "Line for " SAFEGUARD_YEAR_MAPPING},
                                                    {"difference", "Difference"},
-                                                   {"without_rows", "Line for no breakdown"},
+                                                   {"without_rows", "Line that answers yes"},
                                                    {NULL}};
   SafeguardListing *listing
       = safeguard_listing_new ("wanted_totals", "Totals to get from finance", columns);
