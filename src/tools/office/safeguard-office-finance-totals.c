@@ -6,6 +6,7 @@
 
 #include "safeguard-ledger-private.h"
 #include "safeguard-sum-private.h"
+#include "safeguard-funding-private.h"
 
 /* Ten thousand million pounds. */
 #define MAX_PENCE G_GINT64_CONSTANT (1000000000000)

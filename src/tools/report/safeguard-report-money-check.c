@@ -7,6 +7,7 @@
 #include "safeguard-ledger-private.h"
 #include "safeguard-office-finance-totals-private.h"
 #include "safeguard-office-report-files-private.h"
+#include "safeguard-funding-private.h"
 
 #define HINT_TOTALS SAFEGUARD_HINT ("give-totals", "Check the money before you publish the report.")
 #define HINT_DIFFERENCE SAFEGUARD_HINT ("see-difference", "Answer the questions about them.")
