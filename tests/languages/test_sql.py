@@ -14,6 +14,9 @@ from doors import REQUESTS, plain_answers
 
 EXTENSION = os.environ['SAFEGUARD_SQLITE']
 FUNCTIONS = test_pages.ROOT / 'bindings' / 'sql' / 'functions.sql'
+SCRIPT = FUNCTIONS.read_text(encoding='utf-8')
+# The default search path then puts everything in the owner's schema.
+OWN_SCHEMA = 'SET ROLE casework; CREATE SCHEMA casework;'
 SHARES = '{"safeguard-request": 1, "verb": "fund-shares", "input": {"pence": %s, "proportions": {"health": 1}}}'
 CONCERN = ('{"safeguard-request": 1, "verb": "assess", "policy": "stockport", "on": "2019-10-01", '
            '"input": {"present": ["%s"]}}')
@@ -116,6 +119,7 @@ class PostgresqlTest(unittest.TestCase):
     def setUpClass(cls):
         cls.server = cls.enterClassContext(cluster.cluster(os.environ['SAFEGUARD_LIBRARY']))
         cls.psql('--file', FUNCTIONS)
+        cls.psql(script='CREATE ROLE casework SUPERUSER; CREATE ROLE analyst')
 
     @classmethod
     def psql(cls, *arguments, script=''):
@@ -152,25 +156,83 @@ class PostgresqlTest(unittest.TestCase):
             with self.subTest(query):
                 self.assertRegex(self.psql(script=query)[1], f'ERROR:  {code}: .')
 
-    def test_a_backup_restores(self):
-        """A restore has an empty search path, and psql carries on without a table that it cannot create."""
-        for schema in ('public', 'rules'):
+    def new_database(self, name, script):
+        """Returns the option that connects to it."""
+        self.assertEqual(self.psql(script=f'CREATE DATABASE {name}'), ([], ''))
+        self.run_quietly(f'--dbname={name}', script)
+        return f'--dbname={name}'
+
+    def run_quietly(self, database, script):
+        self.assertEqual(self.psql(database, script=f'SET client_min_messages = warning;\n{script}'), ([], ''))
+
+    def check_another_role(self, database, schema):
+        """The role cannot find the functions by its own search path."""
+        found = self.psql(database, script=f"""
+            GRANT USAGE ON SCHEMA {schema} TO analyst;
+            SET ROLE analyst;
+            SET search_path = '';
+            SELECT {schema}.safeguard_due('leeds', 'rapid review', '2026-11-04'),
+              {schema}.safeguard_due_notice('england', 'rapid review', '2026-11-04'),
+              {schema}.safeguard_working_days('2026-11-04', 5),
+              left({schema}.safeguard_error('{CONCERN % 'signficant-harm'}'), 12);""")
+        self.assertEqual(found, (['2026-11-25|null|2026-11-11|unknown-fact'], ''))
+
+    def check_backup(self, database, schema):
+        """A restore has an empty search path, and psql carries on without a table that it cannot create or fill."""
+        backup = subprocess.run([cluster.BIN / 'pg_dump', database], env={**os.environ, **self.server},
+                                capture_output=True, encoding='utf-8', timeout=120, check=True).stdout
+        restored = self.new_database(f'{database.removeprefix("--dbname=")}_restored', '')
+        self.assertEqual(self.psql(restored, script=backup)[1], '')
+        found = self.psql(restored, script=f"""
+            SELECT due, notice IS NULL, left(error, 12) FROM {schema}.incidents ORDER BY notified;
+            SELECT indexname FROM pg_indexes WHERE tablename = 'incidents';""")
+        self.assertEqual(found, (['2026-11-25|t|unknown-fact', '2027-01-15|t|null', 'fifth_day'], ''))
+
+    def test_any_schema(self):
+        for name, schema, prepare in [('usual', 'public', ''),
+                                      ('chosen', 'rules', 'CREATE SCHEMA rules; SET search_path = rules;'),
+                                      ('own', 'casework', OWN_SCHEMA)]:
             with self.subTest(schema):
-                live, restored = f'--dbname=live_{schema}', f'--dbname=restored_{schema}'
-                self.psql(script=f'CREATE DATABASE live_{schema}; CREATE DATABASE restored_{schema};')
-                self.assertEqual(self.psql(live, script=f"""
-                    SET client_min_messages = warning;
-                    CREATE SCHEMA IF NOT EXISTS {schema};
-                    SET search_path = {schema};
-                    {FUNCTIONS.read_text(encoding='utf-8')}
-                    {TABLE_TO_BACK_UP}"""), ([], ''))
-                backup = subprocess.run([cluster.BIN / 'pg_dump', live], env={**os.environ, **self.server},
-                                        capture_output=True, encoding='utf-8', timeout=120, check=True).stdout
-                self.assertEqual(self.psql(restored, script=backup)[1], '')
-                found = self.psql(restored, script=f"""
-                    SELECT due, notice IS NULL, left(error, 12) FROM {schema}.incidents ORDER BY notified;
-                    SELECT indexname FROM pg_indexes WHERE tablename = 'incidents';""")
-                self.assertEqual(found, (['2026-11-25|t|unknown-fact', '2027-01-15|t|null', 'fifth_day'], ''))
+                database = self.new_database(name, prepare + SCRIPT + TABLE_TO_BACK_UP)
+                self.check_another_role(database, schema)
+                self.check_backup(database, schema)
+
+    def test_running_the_script_twice(self):
+        database = self.new_database('twice', OWN_SCHEMA + SCRIPT + TABLE_TO_BACK_UP + SCRIPT)
+        # A function that is missing from the script's last statement would still have "$user".
+        self.assertEqual(self.psql(database, script="""
+            SELECT DISTINCT proconfig FROM pg_proc
+              WHERE proname LIKE 'safeguard%' AND proname <> 'safeguard_answer'"""), (['{search_path=casework}'], ''))
+        self.check_backup(database, 'casework')
+
+    def test_an_older_copy_in_another_schema(self):
+        """Version 1.13 had no last statement, and earlier versions set no search path."""
+        without_last = SCRIPT[:SCRIPT.index('DO $$')]
+        without_path = without_last.replace('SET search_path FROM CURRENT', '')
+        for name, older in [('recent', without_last), ('early', without_path)]:
+            with self.subTest(name):
+                database = self.new_database(name, OWN_SCHEMA + older + TABLE_TO_BACK_UP)
+                self.assertIn('does not exist', self.psql(database, script="SELECT casework.safeguard_error('{}')")[1])
+                self.run_quietly(database, SCRIPT)
+                for schema in ('casework', 'public'):
+                    self.check_another_role(database, schema)
+                self.check_backup(database, 'casework')
+
+    def test_a_renamed_schema(self):
+        schema = '"Early help, 100%"'
+        database = self.new_database('renamed', OWN_SCHEMA + SCRIPT + TABLE_TO_BACK_UP)
+        self.run_quietly(database, f'ALTER SCHEMA casework RENAME TO {schema};{SCRIPT}')
+        # The script has put a new copy in public, which the renamed functions must not depend on.
+        self.run_quietly(database, 'DROP SCHEMA public CASCADE')
+        self.check_another_role(database, schema)
+        self.check_backup(database, schema)
+
+    def test_a_councils_own_functions_are_left_alone(self):
+        names = ['safeguard_due(id integer)', 'safeguard_total()', 'ours.safeguard(request jsonb)']
+        database = self.new_database('mixed', 'CREATE SCHEMA ours;' + ''.join(
+            f"CREATE FUNCTION {name} RETURNS integer LANGUAGE sql AS 'SELECT 1';" for name in names) + SCRIPT)
+        self.assertEqual(self.psql(database, script="SELECT proconfig FROM pg_proc WHERE prosrc = 'SELECT 1'"),
+                         (['null'] * len(names), ''))
 
     def test_the_page(self):
         os.environ.update(self.server)
