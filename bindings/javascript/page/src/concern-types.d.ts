@@ -61,7 +61,7 @@ export interface Concern {
   note: Note;
   /** The date of the referral, in words. */
   referred?: string | null;
-  /** The date that was entered for the note, in words. */
+  /** The note's date in words, if one was entered or it is not today. */
   date?: string | null;
   reporter: string;
   /** By the id of the question. The record leaves these answers out. */

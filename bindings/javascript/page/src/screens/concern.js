@@ -344,7 +344,7 @@ function show(tools, answers, earlier) {
     return concern;
   }
 
-  /** Entries that are not saved yet are dated now, so only the summary and the date show whether the answer has changed. */
+  /** Entries that are not saved yet are recorded now, so only the summary and the date show whether the answer has changed. */
   async function refreshAnswer() {
     const old = shownResult;
     if (!old || isClosed)
