@@ -3,8 +3,8 @@
 // "Today" means the day on which it was typed, however long the tab stays open.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
-import {answered, chooseArea, start, type} from './browser.mjs';
-import {addReport, evaluate, savedRecord} from './concern.mjs';
+import {answered, chooseArea, press, start, type} from './browser.mjs';
+import {addReport, chooseEvent, evaluate, savedRecord} from './concern.mjs';
 import {openRecords, recordOf} from './saved-records.mjs';
 import {task} from './task.mjs';
 
@@ -124,3 +124,61 @@ test('a change of role stays before its note in a saved record', async () => {
   assert.deepEqual(datesOf(added), [['facts', MONDAY], ['note', MONDAY]]);
   assert.equal(added[0]['record-keeper'], 'social-worker');
 });
+
+const ADD = 'Add to the record';
+
+async function openVisit(page, date) {
+  await openRecords(page, [REFERRED]);
+  await chooseEvent(page, 'Child seen');
+  await type(page, '#q-at', date);
+  return page;
+}
+
+async function sendVisit(page) {
+  await press(page, ADD);
+  await page.locator('#answer').waitFor();
+  return datesOf((await savedRecord(page)).events).at(-1);
+}
+
+async function assertAsked(page) {
+  await press(page, ADD);
+  assert.match(await page.innerText('#q-at-error'), /Monday 18 January 2027.*Tuesday 19 January 2027/);
+}
+
+task('an event’s form asks once if midnight has changed its date', () => pages, async ({open, check}) => {
+  const page = await openVisit(await open('', ON_MONDAY), 'today');
+  await pass(page, 17);
+  await assertAsked(page);
+  await check('date-moved');
+  assert.deepEqual(await sendVisit(page), ['child-seen', '2027-01-19']);
+});
+
+test('it still asks after another box is filled in, and the date can be corrected', async () => {
+  const page = await openVisit(await pages.open('', ON_MONDAY), 'today');
+  await pass(page, 17);
+  await page.getByText('More details').click();
+  await type(page, '#q-by', 'Duty worker');
+  await page.locator('#q-at-note', {hasText: 'Tuesday'}).waitFor();
+  await assertAsked(page);
+  await type(page, '#q-at', 'yesterday');
+  assert.deepEqual(await sendVisit(page), ['child-seen', '2027-01-18']);
+});
+
+test('it still asks after a visit to another screen', async () => {
+  const page = await openVisit(await pages.open('', ON_MONDAY), 'today');
+  await pass(page, 17);
+  await page.click('.sg-head__name');
+  await page.locator('#saved').waitFor();
+  await page.goBack();
+  await press(page, 'Yes, the same child');
+  await page.locator('#q-at-note', {hasText: 'Tuesday'}).waitFor();
+  await assertAsked(page);
+});
+
+for (const [typed, hours] of [['18/1/2027', 17], ['today', 7]]) {
+  test(`it does not ask about “${typed}” after ${hours} hours`, async () => {
+    const page = await openVisit(await pages.open('', ON_MONDAY), typed);
+    await pass(page, hours);
+    assert.deepEqual(await sendVisit(page), ['child-seen', '2027-01-18']);
+  });
+}
