@@ -38,6 +38,19 @@ function adaptProperty(property) {
 }
 
 /**
+ * The library's schema for an observation leaves out its topics. A topic with no description is all that says what the concern was.
+ * @param {Schema} schema
+ */
+function addTopics(schema) {
+  const {at, ...others} = schema.properties;
+  const topics = others.indicators?.['x-topics'];
+  if (topics) {
+    schema.properties = {at, topics: {type: 'array', title: 'What is the concern about?',
+      items: {type: 'string', oneOf: topics.map(({topic, title}) => ({enum: [topic], title}))}}, ...others};
+  }
+}
+
+/**
  * The app takes a date and its time in one box.
  * @param {{schema?: Schema, schemas?: Record<string, Schema>, result?: {next_steps: {schema: Schema}[]}}} answer
  */
@@ -49,6 +62,8 @@ function adaptSchemas({schema, schemas = {}, result}) {
       delete one.properties.time;
     }
   }
+  if (schemas.observed)
+    addTopics(schemas.observed);
 }
 
 /**
