@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 import {answered, press, start, type} from './browser.mjs';
-import {evaluate, savedRecord} from './concern.mjs';
+import {chooseEvent, evaluate, savedRecord} from './concern.mjs';
 import {openRecords, recordOf} from './saved-records.mjs';
 import {task} from './task.mjs';
 
@@ -18,15 +18,20 @@ let pages;
 let withNotes;
 before(async () => {
   pages = await start();
-  // The library reads a note when it is added.
-  let record = recordOf('concern', 'C-1', OPEN_CASE);
-  for (const [at, text] of [['2026-12-22', 'She has an unexplained bruise on her arm.'], ['2026-12-23', 'She said that her uncle touched her.']]) {
-    ({record} = await pages.program.ask({'safeguard-request': 1, verb: 'record-add', policy: 'leeds', now: '2026-12-24T05:40',
-      input: record, type: 'note', fields: {at, text}}));
-  }
-  withNotes = record;
+  withNotes = await openCaseWith([['note', {at: '2026-12-22', text: 'She has an unexplained bruise on her arm.'}],
+    ['note', {at: '2026-12-23', text: 'She said that her uncle touched her.'}]]);
 });
 after(() => pages.close());
+
+/** The library reads a note when it is added. */
+async function openCaseWith(events) {
+  let record = recordOf('concern', 'C-1', OPEN_CASE);
+  for (const [name, fields] of events) {
+    ({record} = await pages.program.ask({'safeguard-request': 1, verb: 'record-add', policy: 'leeds', now: '2026-12-24T05:40',
+      input: record, type: name, fields}));
+  }
+  return record;
+}
 
 /** Presses a button of the task that has these words. */
 async function pressInTask(page, words, name) {
@@ -63,6 +68,31 @@ task('explaining a bruise leaves a disclosure open', () => pages, async ({open, 
   assert.deepEqual(await ticked(page), [BRUISE]);
   await check('one-report-ticked');
   assert.deepEqual(await openTasks(await findNoHarm(page), 'report-decided'), [DISCLOSURE]);
+});
+
+const ARM = 'She has an unexplained bruise on her arm.';
+const LEG = `She has an unexplained bruise on her leg. ${'Her teacher saw it while she was changing for sport. '.repeat(6)}`.trim();
+const quotes = page => page.locator('[name=q-covers]').evaluateAll(boxes => Object.fromEntries(boxes
+  .flatMap(box => box.labels[0].textContent.includes('“') ? [[box.value, box.labels[0].textContent.split(/[“”]/)[1]]] : [])));
+
+task('two injuries on one day can be told apart, in a decision and in its correction', () => pages, async ({open, check}) => {
+  const page = await openRecords(await open(), [await openCaseWith([ARM, LEG].map(text => ['note', {at: '2026-12-22', text}]))]);
+  const expected = {e5: ARM, e6: `${LEG.slice(0, 300)}…`};
+  await pressInTask(page, /./, /Decision on a report/);
+  assert.deepEqual(await quotes(page), expected);
+  await check('two-injuries');
+  await findNoHarm(page);
+  await page.getByText('See or change every entry').click();
+  await page.locator('#history .sg-entries > li').first().getByRole('button').click();
+  await page.locator('form').waitFor();
+  assert.deepEqual(await quotes(page), expected);
+});
+
+test('a report from the questions quotes the note on the same form', async () => {
+  const page = await openRecords(await pages.open(), [await openCaseWith([['note', {at: '2026-12-22', text: 'Seen at school.'}],
+    ['observed', {'at': '2026-12-22', 'topics': ['discipline'], 'note': 'e5', 'unexplained-injury': 'yes'}]])]);
+  await chooseEvent(page, 'Strategy discussion held');
+  assert.equal((await quotes(page)).e6, 'Seen at school.');
 });
 
 test('a person can tick another report', async () => {
