@@ -85,6 +85,44 @@ test('a form stays as it is, and the record is up to date when it closes', async
   await strip(page, 'Today');
 });
 
+/** Waits until time has caused a box to be replaced. */
+async function redrawAfter(page, time, box) {
+  const old = await box.elementHandle();
+  await pass(page, time);
+  await page.waitForFunction(node => !node.isConnected, old);
+  await answered(page);
+}
+
+test('a form beside the answer keeps its text, cursor and files through two refreshes', async () => {
+  const page = await openRecords(await pages.open('', MONDAY), [ACTIONS]);
+  await page.getByText('Prepare the next agenda').click();
+  const [date, files] = ['Date of the next meeting', 'Include records'].map(label => page.getByLabel(label));
+  await files.setInputFiles({name: 'earlier.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(ACTIONS))});
+  await date.pressSequentially('4/2027');
+  for (let i = 0; i < '/2027'.length; i++)
+    await page.keyboard.press('ArrowLeft');
+  await redrawAfter(page, 24 * HOUR, date);
+  await redrawAfter(page, 24 * HOUR, date);
+  await page.keyboard.type('/2');
+  assert.equal(await date.inputValue(), '4/2/2027');
+  assert.deepEqual(await files.evaluate(input => [...input.files].map(file => file.name)), ['earlier.json']);
+  await redrawAfter(page, 24 * HOUR, date);
+  await Promise.all([page.waitForEvent('download'), press(page, 'Save the agenda in Word')]);
+});
+
+test('the report keeps finance’s totals at midnight, even in a box that had an earlier answer', async () => {
+  const page = await pages.open('#report', MONDAY);
+  await page.setInputFiles('#files', {name: 'ledger.csv', mimeType: 'text/csv',
+    buffer: Buffer.from('Date,Description,Income,Expenditure\n01/05/2025,Police contribution,5000,\n01/10/2025,Training,,1200\n')});
+  const [received, spent] = ['received', 'spent'].map(word => page.getByRole('textbox', {name: `How much was ${word}`}));
+  await received.fill('lots');
+  await press(page, 'Check these totals');
+  await received.fill('');
+  await spent.fill('1,200');
+  await redrawAfter(page, 24 * HOUR, spent);
+  assert.deepEqual([await received.inputValue(), await spent.inputValue()], ['', '1,200']);
+});
+
 test('nothing is drawn again unless time has changed the answer', async () => {
   for (const records of [...RECORDS.map(record => [record]), RECORDS]) {
     const page = await openRecords(await pages.open(), records);
