@@ -68,3 +68,45 @@ test('correcting the date keeps the topics', async () => {
   const {at, topics} = (await savedRecord(page)).events.at(-1);
   assert.deepEqual([at, topics], ['2026-12-21', TOPICS]);
 });
+
+const NOTE = {text: 'She came to school without a coat.'};
+const by = name => name ? {'recorded-by': name} : {};
+/** A note and its corrections, one for each name. Each correction is of the version before it. */
+const versionsBy = names => recordOf('concern', 'C-2', names.map((name, index) =>
+  ['note', '2026-12-22', {...NOTE, ...by(name), ...index > 0 ? {'corrects': `e${index}`, 'correction-reason': 'A typo'} : {}}]));
+const authorsIn = text => [...text.matchAll(/^\s*(?:Entered|Corrected) by: (.*)$/gm)].map(found => found[1]);
+
+task('a corrected entry shows who entered it and who corrected it', () => pages, async ({open, check}) => {
+  const page = await openRecords(await open('', CLIPBOARD), [versionsBy(['Class teacher'])]);
+  await page.getByText('Add your name to new entries').click();
+  await type(page, '#q-author', 'Deputy head');
+  await openCorrection(page);
+  await type(page, '#q-text', 'She came to school without shoes.');
+  await send(page, 'Save the correction');
+  assert.deepEqual(authorsIn(await (await showEntries(page)).innerText()), ['Class teacher', 'Deputy head']);
+  await check('corrected-entry');
+  assert.deepEqual(authorsIn(await copied(page)), ['Class teacher', 'Deputy head']);
+  await addReport(page);
+  assert.match(await page.innerText('.sg-earlier'), /entered by Class teacher, corrected by Deputy head/);
+  await check('corrected-note');
+  assert.deepEqual(authorsIn(await copied(page)), ['Class teacher', 'Deputy head']);
+});
+
+test('nobody is given another person’s words', async () => {
+  const unnamed = 'someone who gave no name';
+  for (const [names, expected] of [[['A'], ['A']], [['A', 'A'], ['A', 'A']], [['A', 'B', 'C', 'B'], ['A', 'B; C']],
+    [['A', null], ['A', unnamed]], [[null, 'B'], [unnamed, 'B']], [[null, null], []]]) {
+    const page = await openRecords(await pages.open(), [versionsBy(names)]);
+    const text = await (await showEntries(page)).innerText();
+    assert.ok(text.includes(NOTE.text));
+    assert.deepEqual(authorsIn(text), expected, names.join());
+  }
+});
+
+test('a removed entry keeps both names', async () => {
+  const page = await openRecords(await pages.open(), [versionsBy(['A', 'B'])]);
+  await openCorrection(page);
+  await send(page, 'Remove this entry');
+  await showEntries(page);
+  assert.deepEqual(authorsIn(await page.locator('.sg-corrections > li').last().innerText()), ['A', 'B']);
+});

@@ -50,8 +50,12 @@ export function entryRows(entries) {
   return entries.events.map(event => [eventTitle(view, event), describeEvent(view, event).join('\n')]);
 }
 
+/** @param {import('./records/types').StoredEvent} note */
+const noteTitle = ({at, 'recorded-by': author, 'corrected-by': corrector}) => [`Note of ${dayInWords(at, 'short')}`,
+  author && `entered by ${author}`, corrector && `corrected by ${corrector}`].filter(Boolean).join(', ');
+
 /** @param {Entries} entries */
 export const earlierNotes = ({events}) => events.filter(event => event.type === 'note').map(note =>
   element('div', {class: 'sg-note govuk-body sg-earlier'},
-    element('strong', {}, `Note of ${dayInWords(note.at, 'short')}${note['recorded-by'] ? `, entered by ${note['recorded-by']}` : ''}`),
+    element('strong', {}, noteTitle(note)),
     element('span', {class: 'sg-line sg-typed'}, String(note.text ?? ''))));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // The Area API for this page. The library runs in a worker, so every call is a `record-` request.
 import {describeError} from '../files.js';
+import {withAuthorsFrom} from './authors.js';
 
 /** @typedef {Pick<import('../types').Tools, 'ask' | 'now'>} Library */
 /** @typedef {import('./types').Fields} Fields */
@@ -153,12 +154,12 @@ export class AreaRecord {
 
   /**
    * The events with corrections applied. A stored true or false becomes "yes" or "no", as in the schemas.
-   * The module returns amounts as BigInts, which become numbers.
+   * The module returns amounts as BigInts, which become numbers. A corrected event names its first author, and who corrected it.
    * @returns {Promise<StoredEvent[]>}
    */
   async currentEvents() {
     const {current_events: events} = await this.#ask('open', {current: true, compact: true});
-    return events.map((/** @type {StoredEvent} */ event) => Object.fromEntries(Object.entries(event)
+    return events.map(withAuthorsFrom(this.events)).map((/** @type {StoredEvent} */ event) => Object.fromEntries(Object.entries(event)
       .map(([name, value]) => [name, typeof value === 'boolean' ? value ? 'yes' : 'no' : typeof value === 'bigint' ? Number(value) : value])));
   }
 
