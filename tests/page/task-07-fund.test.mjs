@@ -197,6 +197,7 @@ test('a promise is revised, and on a phone the agreed shares become promises', a
   await press(page, 'Future contributions are agreed');
   await press(page, 'Add to the record');
   await press(page, 'Record the shares for 2027-28 as promises');
+  await page.locator('.sg-done', {hasText: 'promises for 2027-28'}).waitFor();
   assert.deepEqual((await rows(page, 'accounts')).filter(row => row[1] === '2027-28').map(row => row[2]), ['£132,000', '£72,600']);
   assert.equal(await page.getByRole('button', {name: /^Record the shares/}).count(), 0);
   await checkScreen(page, 'fund-accounts');
