@@ -169,6 +169,13 @@ class Lines(PromptTest):
             terminal.type('')
         self.assertIn('999', terminal.type(OVERDOSE))
 
+    def test_danger_in_a_reply_to_the_offer_of_more_questions(self):
+        terminal = Terminal(self, 'assess', '--area', 'leeds')
+        while 'more questions?' not in terminal.shown:
+            self.assertRegex(terminal.shown, PROMPT)
+            terminal.type('no' if 'yes' in terminal.shown.splitlines()[-1] else '')
+        self.assertIn('999', terminal.type(OVERDOSE))
+
 
 class RejectedAnswers(PromptTest):
     def test_the_second_line_of_a_note_is_rejected_at_once(self):
