@@ -81,6 +81,15 @@ class ClosureWhileAtRisk(unittest.TestCase):
             self.assertEqual((item.state, item.done_label),
                              ('done', 'Dispute closed after a risk to the child was reported'))
 
+    def test_raising_it_again_does_not_say_that_the_risk_ended(self):
+        for event in 'withdrawn', 'resolved':
+            record, _ = self.close(event)
+            record.add('raised', at='2026-11-05')
+            self.assertEqual(items(record)['escalate-for-risk'].ended_because,
+                             'The disagreement was closed after the risk was reported.')
+            record.add('at-risk-ended', at='2026-11-05')
+            self.assertEqual(items(record)['escalate-for-risk'].ended_because, 'The child is no longer at risk.')
+
     def test_the_risk_ends_when_somebody_says_so(self):
         for event in 'withdrawn', 'resolved':
             record, _ = self.close(event)
