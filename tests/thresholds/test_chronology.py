@@ -1,10 +1,11 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """A concern's chronology says what was decided, and nothing that a family should not read in a referral."""
+import json
 import pathlib
 import tempfile
 import unittest
 
-from printed import read
+from printed import list_history, read
 from safeguard import Area
 
 OVERLAY = '''safeguard-pack: 1
@@ -71,6 +72,27 @@ class DecisionTest(unittest.TestCase):
         for event, field in ('onward-referral-sent', 'service'), ('home-changed', 'lives'):
             for value in list_choices(create(), event, field):
                 self.assertIsNone(describe(create(), event, **{field: value}), value)
+
+    def test_a_level_keeps_its_name_in_another_council(self):
+        for area, level in ('kent', '3'), ('leeds', 'specialist-services'):
+            case = create(Area.open(area, now='2026-12-03T12:00'))
+            name = list_choices(case, 'judgement', 'level')[level]
+            judgement = case.add('judgement', at='2026-11-03', level=level, by='social worker', reason='Reviewed')
+            moved = create().area.transfer(case, at='2026-11-10')
+            self.assertEqual(find_row(moved, judgement)['details'], f'Level: {name}. Reviewed')
+            self.assertIn(name, list_history(moved)[1][2])
+
+    def test_a_corrected_level_has_its_new_name(self):
+        case = create()
+        judgement = case.add('judgement', at='2026-11-03', level='2', by='social worker', reason='Reviewed')
+        case.correct(judgement, 'The wrong level', level='3')
+        self.assertEqual(find_row(case, judgement)['details'], 'Level: Child in need. Reviewed')
+
+    def test_a_list_in_another_field_is_not_read_as_reports(self):
+        case = create()
+        stored = json.loads(case.to_json())
+        stored['events'].append({'id': 'e2', 'type': 'judgement', 'at': '2026-11-03', 'level': ['e1']})
+        self.assertIsNone(find_row(case.area.load(json.dumps(stored)), 'e2')['details'])
 
     def test_the_referral_carries_the_decision(self):
         case = create()

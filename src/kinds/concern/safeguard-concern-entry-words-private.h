@@ -9,6 +9,9 @@
 const SafeguardWorry *safeguard_concern_find_own_worry (const SafeguardConcernEntry *entry);
 /* Names a report after what it said, and not after its form. (transfer full) */
 char *safeguard_concern_name_entry (SafeguardResult *result, SafeguardEvent *event);
+/* The name that the choice in @field had when it was made, or NULL if @event does not store it. A
+ * level's number can mean something else in another council, or under later rules. */
+const char *safeguard_concern_peek_chosen_name (SafeguardEvent *event, const char *field);
 /* What @event decided, as sentences. A referral may be shown to the family, so a choice is left out
  * unless the packs have a sentence for it. (transfer full) (nullable) */
 char *safeguard_concern_say_decisions (SafeguardResult *result,

@@ -97,10 +97,24 @@ name_reports (SafeguardResult *result, SafeguardEvent *event, const SafeguardNod
   return g_string_free (text, text->len == 0);
 }
 
+const char *
+safeguard_concern_peek_chosen_name (SafeguardEvent *event, const char *field)
+{
+  return safeguard_event_is_of_type (event, SAFEGUARD_EVENT_JUDGEMENT)
+                 && g_str_equal (field, "level")
+             ? safeguard_event_peek_particular (event, "level-name")
+             : NULL;
+}
+
 /* The title of @value in the event's own form. (transfer full) (nullable) */
 static char *
 name_choice (SafeguardResult *result, SafeguardEvent *event, const SafeguardNode *value)
 {
+  const char *chosen = safeguard_concern_peek_chosen_name (event, value->key);
+
+  if (chosen != NULL)
+    return g_strdup (chosen);
+
   g_autoptr (SafeguardFields) fields
       = result->kind->describe (&result->context, safeguard_event_get_event_type (event), NULL);
   const SafeguardField *field = fields != NULL ? safeguard_fields_find (fields, value->key) : NULL;
@@ -147,7 +161,7 @@ say_choice (SafeguardResult *result,
                : NULL;
   if (value->kind == SAFEGUARD_NODE_SCALAR)
     name = name_choice (result, event, value);
-  else if (with_reports)
+  else if (with_reports && g_str_equal (key, SAFEGUARD_FIELD_COVERS))
     name = name_reports (result, event, value);
 
   return name != NULL ? safeguard_step_wording_fill (layers, CHOICES, type, key,
