@@ -16,6 +16,7 @@ typedef struct
   GHashTable *wording;
   GStringChunk *texts;
   const SafeguardNode *layout;
+  GHashTable *entries; /* the result's entries, by id */
 } SafeguardComposer;
 
 /* The agencies or partners that a document can be addressed to. */
@@ -68,6 +69,10 @@ const char *safeguard_composer_take (SafeguardComposer *self, char *text);
 const char *safeguard_composer_capitalise (SafeguardComposer *self, const char *text);
 /* "7 October 2019", or NULL if @day is 0. */
 const char *safeguard_composer_date (SafeguardComposer *self, SafeguardDayNumber day);
+/* The date that was entered for @event, or 0 if @event is NULL. The rules count some reports from
+ * another date, such as danger that is dated in the future. */
+SafeguardDayNumber safeguard_composer_get_entered_day (SafeguardComposer *self,
+                                                       SafeguardEvent *event);
 /* "£1,240.00" */
 const char *safeguard_composer_pounds (SafeguardComposer *self, gint64 pence);
 

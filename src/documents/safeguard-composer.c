@@ -23,6 +23,19 @@ safeguard_document_type_collect_wording (const SafeguardDocumentType *type, Safe
   return wording;
 }
 
+/* (transfer container) */
+static GHashTable *
+index_entries (const GPtrArray *entries)
+{
+  GHashTable *by_id = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < entries->len; i++)
+    g_hash_table_insert (by_id, (gpointer)safeguard_event_get_id (entries->pdata[i]),
+                         entries->pdata[i]);
+
+  return by_id;
+}
+
 SafeguardPaper *
 safeguard_compose (const SafeguardDocumentType *type,
                    SafeguardResult *result,
@@ -32,6 +45,7 @@ safeguard_compose (const SafeguardDocumentType *type,
   const SafeguardContext *context = &result->context;
   g_autoptr (GHashTable) wording = safeguard_document_type_collect_wording (type, result);
   g_autoptr (GStringChunk) texts = g_string_chunk_new (4096);
+  g_autoptr (GHashTable) entries = index_entries (result->entries);
   SafeguardComposer self = {.result = result,
                             .context = context,
                             .to = to,
@@ -39,7 +53,8 @@ safeguard_compose (const SafeguardDocumentType *type,
                             .paper = safeguard_paper_new (),
                             .wording = wording,
                             .texts = texts,
-                            .layout = type->layout};
+                            .layout = type->layout,
+                            .entries = entries};
   const char *name = type->layout != NULL ? safeguard_node_say (type->layout, "name")
                                           : safeguard_composer_text (&self, "name");
 
@@ -147,6 +162,15 @@ safeguard_composer_date (SafeguardComposer *self, SafeguardDayNumber day)
 
   return safeguard_texts_print (self->texts, "%u %s %u", day_of_month, safeguard_months[month - 1],
                                 year);
+}
+
+SafeguardDayNumber
+safeguard_composer_get_entered_day (SafeguardComposer *self, SafeguardEvent *event)
+{
+  const char *id = event != NULL ? safeguard_event_get_id (event) : NULL;
+  SafeguardEvent *entry = id != NULL ? g_hash_table_lookup (self->entries, id) : NULL;
+
+  return safeguard_event_get_day_number (entry != NULL ? entry : event);
 }
 
 const char *

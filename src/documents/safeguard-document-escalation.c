@@ -149,7 +149,7 @@ add_risks (SafeguardComposer *self, const SafeguardDisputeLog *log)
   for (guint i = 0; i < reports->len; i++)
     {
       SafeguardDisputeEntry entry
-          = {.day = safeguard_event_peek_moment (reports->pdata[i])->day,
+          = {.day = safeguard_composer_get_entered_day (self, reports->pdata[i]),
              .text = safeguard_event_peek_particular (reports->pdata[i], "reason")};
 
       if (entry.text != NULL)

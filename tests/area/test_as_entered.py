@@ -94,6 +94,26 @@ class TimeTest(unittest.TestCase):
         self.assertIn('24 November 2026, 15:42 | Arrived late.', read(case, 'record'))
 
 
+class EarlyReportTest(unittest.TestCase):
+    """Danger that is dated in the future counts now, but a document gives the date that was entered."""
+
+    def test_a_note_in_a_referral(self):
+        case = create('concern')
+        case.add('note', at='2026-12-04', text='She has taken an overdose.')
+        self.assertIn('4 December 2026: She has taken an overdose.', read(case, 'referral'))
+
+    def test_a_risk_in_a_challenge(self):
+        dispute = create('dispute')
+        dispute.add('raised', at='2026-11-20')
+        dispute.add('immediate-risk', at='2026-12-04', reason='He is at the house')
+        self.assertRegex(read(dispute, 'escalation'), '4 December 2026.*He is at the house')
+
+    def test_a_risk_in_a_rapid_review(self):
+        incident = notified_incident()
+        incident.add('immediate-risk', at='2026-12-04')
+        self.assertEqual(list_rows(read(incident, 'rapid-review'), CHRONOLOGY)[-1][0], '4 Dec 2026')
+
+
 class RapidReviewTest(unittest.TestCase):
     def test_an_import_is_not_the_event_that_begins_its_stage(self):
         for stage in list_stages('incident'):
