@@ -17,6 +17,19 @@ class ReusedReferenceTest(unittest.TestCase):
         rows = sheets.year({'serious incidents.xlsx': tabs})['tables']['incidents']['rows']
         self.assertEqual([row['known'] for row in rows if row['rapid_review'] == 'late'], ['2026-02-02'])
 
+    def test_last_years_tab_is_not_a_copy_whichever_date_it_has(self):
+        for date in 'Date notified', 'Date of incident', 'Date referred':
+            with self.subTest(date):
+                head = f'No,{date},Rapid review sent\n'
+                tabs = {'2024-25': head + '1,03/03/2025,\n', '2025-26': head + '1,02/02/2026,20/02/2026\n'}
+                self.assertEqual(len(sheets.year({'serious incidents.xlsx': tabs})['tables']['incidents']['rows']), 2)
+
+    def test_next_years_tab_does_not_replace_a_dispute(self):
+        head = 'Ref,Date raised,Raised by,With,Stage,Date resolved\n'
+        tabs = {'2025-26': head + '1,01/05/2025,Health,Council,1,\n',
+                '2026-27': head + '1,01/06/2026,Police,Council,1,03/06/2026\n'}
+        self.assertEqual(sheets.report({'escalations.xlsx': tabs})['disputes']['open_at_the_end'], ['1'])
+
     def test_every_comparable_date_must_be_over_60_days_away(self):
         # References 2 to 5 differ by 60 days, in only one date, in no comparable date, and not at all.
         self.assertEqual(self.count('1,02/06/2025,,\n1,02/08/2025,,\n'

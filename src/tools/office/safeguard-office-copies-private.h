@@ -62,6 +62,11 @@ void safeguard_table_copy_compare (SafeguardOffice *self,
                                    const SafeguardTableCopy *copy);
 void safeguard_office_remove_rows (GArray *rows, const gboolean *is_removed);
 
+/* safeguard-office-repeated-rows.c */
+/* A log of incidents or disputes may number each year from 1. Returns which of those with its
+ * reference the row is about, from 0, by its dates. 0 in any other table. */
+guint safeguard_office_find_matter (const SafeguardOfficeLine *line);
+
 /* safeguard-office-table-dates.c */
 /* Finds the date that each of @copies is named after. */
 void safeguard_table_copies_find_dates (GArray *copies);

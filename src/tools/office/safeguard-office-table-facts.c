@@ -117,10 +117,14 @@ note_latest (SafeguardTableCopy *copy, const SafeguardOfficeColumn *column, cons
 }
 
 static void
-add_facts (SafeguardTableCopy *copy, const GArray *rows, guint index, const guint64 *names)
+add_facts (SafeguardOffice *self,
+           SafeguardTableCopy *copy,
+           const GArray *rows,
+           guint index,
+           const guint64 *names)
 {
   const GArray *columns = copy->table->columns;
-  const SafeguardOfficeRow *row = &g_array_index (rows, SafeguardOfficeRow, index);
+  SafeguardOfficeRow *row = &g_array_index (rows, SafeguardOfficeRow, index);
   gboolean is_fund = safeguard_office_table_is (copy->table, "fund");
   SafeguardTableFact fact = {copy->is_log ? 0 : safeguard_hash_text (row->section), 1, index};
   guint first = copy->facts->len;
@@ -154,6 +158,8 @@ add_facts (SafeguardTableCopy *copy, const GArray *rows, guint index, const guin
       cell->id = safeguard_hash_mix (fact.id, cell->id);
       cell->content = cell->id + 1;
     }
+  fact.id += safeguard_hash_mix (0, safeguard_office_find_matter (&(SafeguardOfficeLine){
+                                        self, copy->table, row, copy->dates}));
   /* A row with nothing to identify it is the same only if all its values are. */
   if (fact.id == 0)
     fact.id = safeguard_hash_mix (4, fact.content);
@@ -195,7 +201,7 @@ safeguard_table_copy_describe (SafeguardOffice *self, SafeguardTableCopy *copy, 
   for (guint c = 0; c < table->columns->len; c++)
     names[c] = hash_column (copy, &g_array_index (table->columns, SafeguardOfficeColumn, c));
   for (guint i = 0; i < rows->len; i++)
-    add_facts (copy, rows, i, names);
+    add_facts (self, copy, rows, i, names);
   SAFEGUARD_ARRAY_FOREACH (SafeguardTableFact, fact, copy->facts)
     {
       safeguard_hash_count_up (copy->counts, &fact->id);
