@@ -95,6 +95,26 @@ class CarriedItemTest(unittest.TestCase):
         self.check(tabs, (1, 3, 1), separate)
         self.check(tabs, (1, 2, 0), earlier)
 
+    def test_a_date_in_the_name_of_the_workbook_does_not_link_two_reviews(self):
+        tabs = self.log({'Child A': self.OPEN + self.DRAFT, 'Child B': self.DONE + self.AGREE})['log.xlsx']
+        self.assertEqual(sheets.year({'log 12 Mar 2026.xlsx': tabs})['actions']['may_be_late_refs'], ['1'])
+
+    def test_one_shared_action_links_two_lists_only_if_the_earlier_is_dated(self):
+        earlier, later = self.OPEN + self.CLOSED, self.DONE + self.AGREE
+        year = sheets.year(self.log({'Child A': earlier, 'Child B': later}))
+        self.assertEqual(year['actions']['may_be_late_refs'], ['1'])
+        self.check({'14 May 2025': earlier, 'Current': later}, (2, 1, 0))
+
+    def test_one_later_row_does_not_replace_two_actions(self):
+        both = self.OPEN + self.OPEN.replace('30/06', '31/07')
+        self.check({'14 May 2025': both, '17 Sep 2025': self.DONE + self.DRAFT + self.AGREE}, (1, 3, 1))
+
+    def test_an_action_from_another_source_is_not_the_same(self):
+        head = 'Source,' + self.HEAD
+        tabs = {'14 May 2025': f'{head}Child A,R{self.OPEN}Child A,R{self.CLOSED}',
+                '17 Sep 2025': f'{head}Child B,R{self.DONE.replace("30/06", "30/11")}'}
+        self.assertEqual(sheets.report({'log.xlsx': tabs})['actions_by_source']['all']['late_at_the_end'], 1)
+
     def test_a_row_that_was_copied_to_the_closed_tab_is_closed(self):
         self.check({'Open': self.OPEN + self.DRAFT, 'Closed': self.DONE + self.CLOSED}, (2, 1, 0))
 

@@ -6,7 +6,7 @@ static const char *const carried_kinds[]
     = {"actions", "risks", "audits", "disputes", "incidents", NULL};
 /* The fields that stay the same when an item is carried. */
 static const char *const fixed_fields[]
-    = {"owner", "group", "raised", "opened", "known", "occurred", "referred", NULL};
+    = {"owner", "group", "source", "raised", "opened", "known", "occurred", "referred", NULL};
 /* An item's terms. If they differ, it may have slipped, or it may be the same task set again. */
 static const char *const term_fields[]
     = {"due", "day", "planned", "likelihood", "impact", "score", NULL};
@@ -15,6 +15,7 @@ typedef struct
 {
   guint64 key; /* 0 if nothing identifies the row */
   guint64 terms;
+  guint n_alike;     /* the items in its table that have its key */
   const char *title; /* folded */
   gboolean is_closed;
   gboolean has_code; /* a reference such as A12, and not only a number */
@@ -104,7 +105,7 @@ describe_item (SafeguardOffice *self, SafeguardTableCopy *copy, const SafeguardT
 
   item.key = safeguard_hash_mix (safeguard_hash_text (name),
                                  GPOINTER_TO_SIZE (group != NULL ? group : copy->table->group))
-             + hash_fields (copy, row, fixed_fields);
+             + hash_fields (copy, row, fixed_fields) + safeguard_office_find_matter (&line);
   item.terms = hash_fields (copy, row, term_fields);
 
   return item;
@@ -121,6 +122,8 @@ find_later (const Comparison *self, const Item *item)
 static void
 list_items (Comparison *self)
 {
+  g_autoptr (GHashTable) counts = g_hash_table_new (g_int64_hash, g_int64_equal);
+
   SAFEGUARD_ARRAY_FOREACH (SafeguardTableFact, fact, self->copy->facts)
     {
       Item item = describe_item (self->office, self->copy, fact);
@@ -131,15 +134,33 @@ list_items (Comparison *self)
         self->has_dropped_item = TRUE;
       g_array_append_val (self->items, item);
     }
+  SAFEGUARD_ARRAY_FOREACH (Item, item, self->items)
+    safeguard_hash_count_up (counts, &item->key);
+  SAFEGUARD_ARRAY_FOREACH (Item, item, self->items)
+    {
+      const Item *next = find_later (self, item);
+
+      item->n_alike = safeguard_hash_count (counts, &item->key);
+      /* Two reviews may have set the same task, and one later row cannot be both. */
+      self->has_dropped_item |= !item->is_closed && next != NULL && next->n_alike < item->n_alike;
+    }
+}
+
+/* A date in a workbook's name is shared by its tabs, so it does not put them in order. */
+static gboolean
+are_dated_apart (const Item *item, const Item *next)
+{
+  return item->copy->named != next->copy->named;
 }
 
 /* An item has only slipped if every open item was carried, and more than its words shows the link.
  */
 static gboolean
-may_change_terms (const Comparison *self, const Item *item)
+may_change_terms (const Comparison *self, const Item *item, const Item *next)
 {
   gboolean were_all_carried = !self->has_dropped_item && !self->is_said_separate;
-  gboolean is_in_dated_series = self->copy->named != 0 && (item->has_code || self->n_found > 1);
+  gboolean is_in_dated_series
+      = are_dated_apart (item, next) && (item->has_code || self->n_found > 1);
 
   return were_all_carried && !item->is_closed && (item->has_date_raised || is_in_dated_series);
 }
@@ -160,8 +181,11 @@ may_be_other_plan (const Comparison *self, const Item *item, const Item *next)
   const SafeguardTableCopy *copy = self->copy;
   gboolean is_said_older = copy->is_called_old || (self->is_answered && !self->is_said_separate);
   gboolean would_be_closed = !item->is_closed && next->is_closed;
+  const char *tab = copy->table->sheet->sheet;
+  gboolean is_dated_tab = tab != NULL && safeguard_office_find_day (tab, NULL, &copy->dates) != 0;
+  gboolean was_list_carried = !self->has_dropped_item && (self->n_found > 1 || is_dated_tab);
   gboolean has_link
-      = copy->named != 0 || !self->has_dropped_item || is_named_as_closed (next->copy);
+      = are_dated_apart (item, next) || was_list_carried || is_named_as_closed (next->copy);
 
   return safeguard_office_table_is (copy->table, "actions") && would_be_closed && !has_link
          && !is_said_older;
@@ -172,7 +196,8 @@ is_order_doubtful (const Item *item, const Item *next)
 {
   const SafeguardTableCopy *copy = item->copy;
   gboolean would_reopen = item->is_closed && !next->is_closed;
-  gboolean is_clearly_earlier = copy->is_called_old || copy->is_named_by_day;
+  gboolean is_clearly_earlier
+      = copy->is_called_old || (copy->is_named_by_day && are_dated_apart (item, next));
 
   return safeguard_table_copies_are_unordered (copy, next->copy)
          || (would_reopen && !is_clearly_earlier);
@@ -200,9 +225,9 @@ compare_item (Comparison *self, const Item *item)
 {
   const Item *next = find_later (self, item);
 
-  if (next != NULL && item->terms != next->terms && !may_change_terms (self, item))
+  if (next != NULL && item->terms != next->terms && !may_change_terms (self, item, next))
     {
-      if (!item->is_closed && self->copy->named == 0 && !self->is_said_separate)
+      if (!item->is_closed && !are_dated_apart (item, next) && !self->is_said_separate)
         self->doubled = next->copy;
     }
   else if (next != NULL && may_be_other_plan (self, item, next))
