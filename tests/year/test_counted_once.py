@@ -148,6 +148,17 @@ class SessionTest(unittest.TestCase):
     def test_an_empty_cell_is_not_a_difference(self):
         self.check(['09:30,,18', '09:30,Hall,18', ',Hall,18', ',,18'], (1, 18))
 
+    def test_a_time_alone_does_not_differ_from_a_place_alone(self):
+        self.check(['09:30,,18', ',Hall,18'], (1, 18))
+        self.check([',Hall,18', '09:30,Hall,18', '13:30,,7'], (2, 25))
+
+    def test_sessions_may_be_on_different_tabs(self):
+        head = 'Date,Course,Time,Venue,Attended\n'
+        tabs = {'North': head + '12/05/2025,Neglect,09:30,Hall,22\n13/05/2025,Safer sleep,09:30,Hall,1\n',
+                'South': head + '12/05/2025,Neglect,13:30,Library,18\n14/05/2025,Exploitation,09:30,Hall,1\n'}
+        training = sheets.report({'training.xlsx': tabs})['training']
+        self.assertEqual((training['courses_held'], training['came']), (4, 42))
+
     def test_a_row_with_no_attendance_is_not_a_session(self):
         self.check(['09:30,Hall,', '13:30,Library,18'], (1, 18))
 

@@ -6,6 +6,8 @@
 
 #define MINUTES_IN_HALF_DAY (12 * 60)
 
+static const char slot_words[] = "session-heading";
+
 /* Each is a key, or NULL if the row does not give it. */
 typedef struct
 {
@@ -51,8 +53,7 @@ read_slot (const SafeguardOfficeLine *line)
       const char *text = safeguard_office_cell (line->row, column->index);
       gboolean is_unused = column->field == NULL || safeguard_office_column_is (column, "other");
 
-      if (!is_unused || *text == '\0'
-          || !safeguard_office_mentions ("session-heading", column->heading)
+      if (!is_unused || *text == '\0' || !safeguard_office_mentions (slot_words, column->heading)
           || is_timestamp (line, text))
         continue;
 
@@ -68,6 +69,27 @@ read_slot (const SafeguardOfficeLine *line)
                 place->len > 0 ? safeguard_office_print (line->office, "%s", place->str) : NULL};
 }
 
+/* Tables with the same headings for a time and place number their sessions together. Other tables
+ * may describe the same session in another way. */
+static gconstpointer
+name_layout (const SafeguardOfficeLine *line)
+{
+  SafeguardOffice *self = line->office;
+  gconstpointer *layout
+      = safeguard_office_find_entry (self, (gconstpointer[]){slot_words, line->table}, 2);
+
+  if (*layout != NULL)
+    return *layout;
+
+  g_autoptr (GString) headings = g_string_new (NULL);
+
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
+    if (safeguard_office_mentions (slot_words, column->heading))
+      g_string_append_printf (headings, "%s\n", safeguard_office_key (self, column->heading));
+
+  return *layout = safeguard_office_print (self, "%s", headings->str);
+}
+
 /* Where the number of the session in a slot is kept. The numbers start at 1. */
 static gconstpointer *
 find_number (const SafeguardOfficeLine *line,
@@ -75,7 +97,7 @@ find_number (const SafeguardOfficeLine *line,
              gconstpointer time,
              gconstpointer place)
 {
-  const gconstpointer key[] = {line->table, course, time, place};
+  const gconstpointer key[] = {name_layout (line), course, time, place};
 
   return safeguard_office_find_entry (line->office, key, G_N_ELEMENTS (key));
 }
@@ -96,6 +118,9 @@ safeguard_office_find_session (const SafeguardOfficeLine *line, const char *cour
   gconstpointer *n_sessions = find_number (line, course, any, any);
   gconstpointer *with_only_time = find_number (line, course, slot.time, NULL);
   gconstpointer *with_only_place = find_number (line, course, NULL, slot.place);
+  /* A time alone and a place alone have nothing to compare. */
+  gconstpointer *lacks_time = find_number (line, course, NULL, any);
+  gconstpointer *lacks_place = find_number (line, course, any, NULL);
 
   if (*own != NULL)
     return GPOINTER_TO_UINT (*own) - 1;
@@ -103,14 +128,20 @@ safeguard_office_find_session (const SafeguardOfficeLine *line, const char *cour
     *own = g_steal_pointer (with_only_time);
   else if (*with_only_place != NULL)
     *own = g_steal_pointer (with_only_place);
+  else if (slot.place == NULL && *lacks_time != NULL)
+    *own = *lacks_time;
+  else if (slot.time == NULL && *lacks_place != NULL)
+    *own = *lacks_place;
   else
     *own = *n_sessions = GUINT_TO_POINTER (GPOINTER_TO_UINT (*n_sessions) + 1);
 
-  if (slot.place == NULL)
-    *with_only_time = *own;
+  if (*lacks_time == *own || *lacks_place == *own)
+    *lacks_time = *lacks_place = NULL;
+  else if (slot.place == NULL)
+    *with_only_time = *lacks_place = *own;
   else if (slot.time == NULL)
-    *with_only_place = *own;
-  else
+    *with_only_place = *lacks_time = *own;
+  if (slot.time != NULL && slot.place != NULL)
     *find_number (line, course, slot.time, any) = *find_number (line, course, any, slot.place)
         = *own;
 
