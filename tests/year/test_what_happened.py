@@ -85,6 +85,12 @@ class RegisterTest(unittest.TestCase):
                 '17 Sep 2025': 'Organisation,Attendance\nCouncil,Present\nPolice,Present\nCafcass,\n'}
         self.check({'Executive attendance.xlsx': tabs}, (3, 5))
 
+    def test_absences_in_another_group_do_not_explain_a_blank(self):
+        head = 'Date,Organisation,Attended\n'
+        tabs = {'Executive': head + '14/05/2025,Council,Present\n14/05/2025,Police,Apologies\n',
+                'Training subgroup': head + '15/05/2025,Council,✓\n15/05/2025,Police,\n'}
+        self.check({'attendance.xlsx': tabs}, (2, 4), 'mark blank = absent')
+
     def test_the_row_under_a_joiner_is_not_headings(self):
         register = ('Name,Organisation,14/05/2025,17/09/2025,10/12/2025,11/03/2026\n'
                     'A Birch,Leeds City Council,Present,Present,Present,Present\n'
