@@ -119,6 +119,9 @@ class OpenAtStartTest(unittest.TestCase):
     def test_it_is_unknown_if_an_action_has_no_date_raised(self):
         self.assertIsNone(self.count('2025-26', '30/06/2025'))
 
+    def test_it_may_have_been_brought_forward_within_the_year(self):
+        self.assertIsNone(self.count('Brought forward from last time', '30/06/2025'))
+
     def test_an_undated_action_may_be_clearly_older(self):
         for tab, due in ('Actions', '31/03/2025'), ('2024-25', '30/06/2025'), ('Brought forward', '30/06/2025'):
             with self.subTest(tab):
