@@ -115,6 +115,15 @@ class CarriedItemTest(unittest.TestCase):
                 '17 Sep 2025': f'{head}Child B,R{self.DONE.replace("30/06", "30/11")}'}
         self.assertEqual(sheets.report({'log.xlsx': tabs})['actions_by_source']['all']['late_at_the_end'], 1)
 
+    def test_a_source_may_be_given_on_only_one_tab(self):
+        head = 'Source,' + self.HEAD
+        for first, second in ('', 'Audit'), ('Audit', ''):
+            with self.subTest(first):
+                tabs = {'14 May 2025': f'{head}{first},{self.OPEN},{self.CLOSED}',
+                        '17 Sep 2025': f'{head}{second},{self.DONE},{self.DRAFT},{self.DRAFT}'}
+                flow = sheets.report({'log.xlsx': tabs})['actions_by_source']['all']
+                self.assertEqual((flow['done'], flow['late_at_the_end']), (2, 0))
+
     def test_a_row_that_was_copied_to_the_closed_tab_is_closed(self):
         self.check({'Open': self.OPEN + self.DRAFT, 'Closed': self.DONE + self.CLOSED}, (2, 1, 0))
 

@@ -6,7 +6,9 @@ static const char *const carried_kinds[]
     = {"actions", "risks", "audits", "disputes", "incidents", NULL};
 /* The fields that stay the same when an item is carried. */
 static const char *const fixed_fields[]
-    = {"owner", "group", "source", "raised", "opened", "known", "occurred", "referred", NULL};
+    = {"owner", "group", "raised", "opened", "known", "occurred", "referred", NULL};
+/* These stay the same too, but may be given in only one of the tables. */
+static const char *const source_fields[] = {"source", NULL};
 /* An item's terms. If they differ, it may have slipped, or it may be the same task set again. */
 static const char *const term_fields[]
     = {"due", "day", "planned", "likelihood", "impact", "score", NULL};
@@ -14,6 +16,7 @@ static const char *const term_fields[]
 typedef struct
 {
   guint64 key; /* 0 if nothing identifies the row */
+  guint64 key_without_source;
   guint64 terms;
   guint n_alike;     /* the items in its table that have its key */
   const char *title; /* folded */
@@ -28,8 +31,9 @@ typedef struct
 /* What the tables that are later than the current one have. */
 typedef struct
 {
-  GHashTable *items; /* a set of Item, by key */
-  GHashTable *ids;   /* a set of the ids of their facts */
+  GHashTable *items;         /* a set of Item, by key */
+  GHashTable *of_any_source; /* the same items, by key_without_source */
+  GHashTable *ids;           /* a set of the ids of their facts */
 } Later;
 
 /* The comparison of one table with the later ones. */
@@ -106,6 +110,8 @@ describe_item (SafeguardOffice *self, SafeguardTableCopy *copy, const SafeguardT
   item.key = safeguard_hash_mix (safeguard_hash_text (name),
                                  GPOINTER_TO_SIZE (group != NULL ? group : copy->table->group))
              + hash_fields (copy, row, fixed_fields) + safeguard_office_find_matter (&line);
+  item.key_without_source = item.key;
+  item.key += hash_fields (copy, row, source_fields);
   item.terms = hash_fields (copy, row, term_fields);
 
   return item;
@@ -114,7 +120,16 @@ describe_item (SafeguardOffice *self, SafeguardTableCopy *copy, const SafeguardT
 static const Item *
 find_later (const Comparison *self, const Item *item)
 {
-  const Item *next = item->key != 0 ? g_hash_table_lookup (self->later->items, &item->key) : NULL;
+  if (item->key == 0)
+    return NULL;
+
+  const Later *later = self->later;
+  gboolean has_source = item->key != item->key_without_source;
+  const Item *next = g_hash_table_lookup (later->items, &item->key);
+
+  if (next == NULL)
+    next = g_hash_table_lookup (has_source ? later->items : later->of_any_source,
+                                &item->key_without_source);
 
   return next != NULL && safeguard_office_is_same_title (item->title, next->title) ? next : NULL;
 }
@@ -314,8 +329,12 @@ keep_own_items (const Comparison *self, Later *later)
   SAFEGUARD_ARRAY_FOREACH (Item, item, self->items)
     if (!self->is_carried[item->fact->row])
       {
-        item->row = &g_array_index (rows, SafeguardOfficeRow, n_kept++);
-        g_hash_table_add (later->items, g_memdup2 (item, sizeof *item));
+        Item *kept = g_memdup2 (item, sizeof *item);
+
+        kept->row = &g_array_index (rows, SafeguardOfficeRow, n_kept++);
+        /* This comes first, because adding an item frees any other that has its key. */
+        g_hash_table_replace (later->of_any_source, &kept->key_without_source, kept);
+        g_hash_table_add (later->items, kept);
       }
 }
 
@@ -349,7 +368,8 @@ safeguard_office_merge_carried_items (SafeguardOffice *self, GArray *copies)
 {
   g_autoptr (GHashTable) items = g_hash_table_new_full (g_int64_hash, g_int64_equal, g_free, NULL);
   g_autoptr (GHashTable) ids = g_hash_table_new (g_int64_hash, g_int64_equal);
-  Later later = {items, ids};
+  g_autoptr (GHashTable) of_any_source = g_hash_table_new (g_int64_hash, g_int64_equal);
+  Later later = {items, of_any_source, ids};
 
   SAFEGUARD_ARRAY_FOREACH (SafeguardTableCopy, copy, copies)
     {
