@@ -115,6 +115,30 @@ class CarriedItemTest(unittest.TestCase):
                 '17 Sep 2025': f'{head}Child B,R{self.DONE.replace("30/06", "30/11")}'}
         self.assertEqual(sheets.report({'log.xlsx': tabs})['actions_by_source']['all']['late_at_the_end'], 1)
 
+    def count_late(self, tabs):
+        return sheets.report({'log.xlsx': tabs})['actions_by_source']['all']['late_at_the_end']
+
+    def test_a_column_that_only_names_the_review_keeps_its_actions_apart(self):
+        for heading in 'Review', 'Case':
+            head, later = f'{heading},{self.HEAD}', self.DONE.replace('30/06', '30/11')
+            for review, n_late in ('Child B', 1), ('Child A', 0):
+                with self.subTest(heading=heading, review=review):
+                    tabs = {'14 May 2025': f'{head}Child A,R{self.OPEN}Child A,R{self.CLOSED}',
+                            '17 Sep 2025': f'{head}{review},R{later}'}
+                    self.assertEqual(self.count_late(tabs), n_late)
+
+    def test_a_number_in_such_a_column_does_not_keep_actions_apart(self):
+        head = 'Review,' + self.HEAD
+        tabs = {'14 May 2025': f'{head}1,{self.OPEN}1,{self.CLOSED}',
+                '17 Sep 2025': f'{head}2,{self.DONE}2,{self.DRAFT}'}
+        self.assertEqual(self.count_late(tabs), 0)
+
+    def test_two_reviews_can_set_the_same_task_in_one_list(self):
+        for source, n_late in ('Child B', 1), ('Child A', 0), ('', 0):
+            with self.subTest(source):
+                rows = f'Source,{self.HEAD}Child A,{self.DONE}{source},{self.OPEN}{source},{self.OPEN}'
+                self.assertEqual(self.count_late({'Plan': rows}), n_late)
+
     def test_a_source_may_be_given_on_only_one_tab(self):
         head = 'Source,' + self.HEAD
         for first, second in ('', 'Audit'), ('Audit', ''):

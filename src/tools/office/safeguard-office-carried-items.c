@@ -7,8 +7,6 @@ static const char *const carried_kinds[]
 /* The fields that stay the same when an item is carried. */
 static const char *const fixed_fields[]
     = {"owner", "group", "raised", "opened", "known", "occurred", "referred", NULL};
-/* These stay the same too, but may be given in only one of the tables. */
-static const char *const source_fields[] = {"source", NULL};
 /* An item's terms. If they differ, it may have slipped, or it may be the same task set again. */
 static const char *const term_fields[]
     = {"due", "day", "planned", "likelihood", "impact", "score", NULL};
@@ -111,7 +109,7 @@ describe_item (SafeguardOffice *self, SafeguardTableCopy *copy, const SafeguardT
                                  GPOINTER_TO_SIZE (group != NULL ? group : copy->table->group))
              + hash_fields (copy, row, fixed_fields) + safeguard_office_find_matter (&line);
   item.key_without_source = item.key;
-  item.key += hash_fields (copy, row, source_fields);
+  item.key += safeguard_office_hash_source (&line);
   item.terms = hash_fields (copy, row, term_fields);
 
   return item;

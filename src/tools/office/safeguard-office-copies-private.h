@@ -77,3 +77,5 @@ gboolean safeguard_office_kind_is_carried (const SafeguardOfficeKind *kind);
 /* Removes each item that a later table also has, and leaves out copies. The latest of @copies must
  * come first. */
 void safeguard_office_merge_carried_items (SafeguardOffice *self, GArray *copies);
+/* A hash of the review or meeting that an action came from, or 0 if the row does not say. */
+guint64 safeguard_office_hash_source (const SafeguardOfficeLine *line);
