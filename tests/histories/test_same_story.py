@@ -1,0 +1,34 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""A child's story gets the same work however it is entered. Each history starts on Monday 3 March 2025."""
+import unittest
+
+from case import play
+
+COUNCIL, SCHOOL = 'facts record-keeper=social-worker age=9', 'facts record-keeper=safeguarding-lead age=9'
+ACCEPTED, APPROVED = 'referral-received; referral-decided', 'approved-by=team_manager reason=Agreed'
+PLAN = f'abuse; {ACCEPTED}; strategy-discussion; child-seen; tick; initial-conference-held plan=yes'
+DELAY = 'manager-review/delay'
+
+
+def find(moves, step):
+    """The open task, or None."""
+    return next((task for task in play(moves).view.tasks if task.step == step), None)
+
+
+class EarlierVisit(unittest.TestCase):
+    SEEN = f'{COUNCIL} additional-need; early-help-began; child-seen'
+
+    def test_a_visit_in_an_earlier_episode_does_not_count(self):
+        closed = f'{COUNCIL} neglect; {ACCEPTED}; child-seen; assessment-completed; case-closed {APPROVED}'
+        for days, due in (7, '2025-03-24'), (217, '2025-10-20'):
+            for again in ACCEPTED, 'referral-received; facts neglect; referral-decided':
+                task = find(f'{closed}; wait {days}; {again}; wait 15', 'assessment/prepare')
+                self.assertEqual((task.due, task.urgency), (due, 'today'))
+
+    def test_a_visit_counts_for_a_month(self):
+        self.assertEqual(find(f'{self.SEEN}; wait 28; {ACCEPTED}', 'assessment/prepare').due, '')
+        self.assertEqual(find(f'{self.SEEN}; wait 35; {ACCEPTED}', 'assessment/prepare').due, '2025-04-23')
+
+
+if __name__ == '__main__':
+    unittest.main()
