@@ -30,5 +30,15 @@ class EarlierVisit(unittest.TestCase):
         self.assertEqual(find(f'{self.SEEN}; wait 35; {ACCEPTED}', 'assessment/prepare').due, '2025-04-23')
 
 
+class PlacementAfterOrder(unittest.TestCase):
+    def test_either_order_gives_the_date_on_the_same_day(self):
+        for kind, step, due in (('parent-before-assessment', 'assess-parent', '2025-03-17'),
+                                ('temporary-carer', 'temporary-approval', '2025-06-22')):
+            placed = f'became-looked-after placement-type={kind}'
+            self.assertEqual(find(f'{COUNCIL}; {placed}; care-order-made', step).due, due)
+            self.assertEqual(find(f'{COUNCIL}; care-order-made; {placed}', step).due, due)
+            self.assertEqual(find(f'{COUNCIL}; care-order-made; wait 1; {placed}', step).due, '')
+
+
 if __name__ == '__main__':
     unittest.main()
