@@ -40,5 +40,25 @@ class PlacementAfterOrder(unittest.TestCase):
             self.assertEqual(find(f'{COUNCIL}; care-order-made; wait 1; {placed}', step).due, '')
 
 
+class UnsentReferral(unittest.TestCase):
+    def assert_drifts_after(self, moves, days):
+        self.assertEqual([DELAY in play(f'{moves}; wait {n}').view.steps for n in (days, days + 1)], [False, True])
+
+    def test_earlier_early_help_does_not_delay_a_welfare_referral(self):
+        self.assert_drifts_after(f'{SCHOOL}; early-help-began; facts significant-welfare-concern', 14)
+        self.assert_drifts_after(f'{SCHOOL} significant-welfare-concern; early-help-began', 92)
+
+    def test_a_disability_waits_a_year_during_early_help(self):
+        kept_up = '; '.join(['wait 73; early-help-reviewed; child-seen'] * 4)
+        self.assert_drifts_after(f'{SCHOOL} disabled; early-help-began; {kept_up}', 73)
+        self.assert_drifts_after(f'{SCHOOL} disabled young-carer; early-help-began', 92)
+
+    def test_a_young_carers_assessment_ends_only_that_referral(self):
+        for other, is_open in ('', False), ('disabled', True), ('significant-welfare-concern', True):
+            moves = f'{SCHOOL} young-carer {other}'
+            self.assertIn('refer', play(moves).view.steps)
+            self.assertEqual('refer' in play(f'{moves}; young-carer-assessed').view.steps, is_open, other)
+
+
 if __name__ == '__main__':
     unittest.main()
