@@ -93,10 +93,14 @@ class Consent(unittest.TestCase):
                 self.assertEqual(play(f'{SCHOOL} {facts}; {self.UNSAFE}{later}').view.family, 'not-first')
 
     def test_a_later_answer_replaces_it(self):
-        for answer in 'given', 'refused', 'not-asked':
+        for answer in 'given', 'refused':
             later = f'{self.UNSAFE}; referral-details consent={answer}'
             self.assertEqual(play(f'{SCHOOL} neglect; {later}').view.family, 'yes')
             self.assertEqual(play(f'{SCHOOL} sexual-abuse; {later}').view.family, 'not-first')
+
+    def test_not_asking_keeps_it(self):
+        moves = f'{SCHOOL} neglect; {self.UNSAFE}; referral-details consent=not-asked'
+        self.assertEqual(play(moves).view.family, 'not-first')
 
     def test_no_advice_says_to_involve_the_parents(self):
         assessing = f'{COUNCIL} significant-welfare-concern; referral-received; referral-decided'
