@@ -60,5 +60,17 @@ class UnsentReferral(unittest.TestCase):
             self.assertEqual('refer' in play(f'{moves}; young-carer-assessed').view.steps, is_open, other)
 
 
+class SameWords(unittest.TestCase):
+    def test_an_accepted_referral_reads_the_same_with_no_keeper(self):
+        sent = 'neglect; referral-sent; tick; referral-decided'
+        self.assertEqual(play(f'facts age=9 {sent}').result.summary.headline,
+                         play(f'{SCHOOL} {sent}').result.summary.headline)
+
+    def test_an_incidents_events_get_the_same_notice(self):
+        usual, gathered, met = (len(play(f'{COUNCIL} neglect; {event}').result.warnings)
+                                for event in ('', 'facts-gathered', 'criteria-met'))
+        self.assertEqual((gathered, met), (usual + 1, usual + 1))
+
+
 if __name__ == '__main__':
     unittest.main()
