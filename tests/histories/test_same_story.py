@@ -72,5 +72,17 @@ class SameWords(unittest.TestCase):
         self.assertEqual((gathered, met), (usual + 1, usual + 1))
 
 
+class MissedVisit(unittest.TestCase):
+    UNSEEN = f'{COUNCIL} abuse; {ACCEPTED}; strategy-discussion; tick; initial-conference-held plan=yes; tick'
+
+    def list_due(self, moves):
+        case = play(f'{self.UNSEEN}; assessment-completed; core-group-held; {moves}')
+        due = case.record.area.list_due([case.record], at=case.now)
+        return [row['protective'] for row in due.answer['entries'] if 'plan-visit' in row['id']], due.answer
+
+    def test_it_is_protective_once_it_presses(self):
+        self.assertEqual(self.list_due('wait 15')[0], [True])
+
+
 if __name__ == '__main__':
     unittest.main()
