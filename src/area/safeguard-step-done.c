@@ -20,6 +20,26 @@ takes_step_done (const SafeguardItemParts *item)
   return item->act == NULL || g_str_equal (item->act, SAFEGUARD_EVENT_STEP_DONE);
 }
 
+/* Such a tick ends a task without doing it, so it is never the form's default. */
+static void
+add_withdrawals (SafeguardField *step, const SafeguardPlan *plan)
+{
+  for (guint i = 0; i < plan->ranked->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->ranked->pdata[i]);
+
+      if (item->tick_label == NULL || !safeguard_item_parts_is_open (item)
+          || takes_step_done (item))
+        continue;
+
+      g_autofree char *label
+          = g_strdup_printf ("%s, instead of: %s", item->tick_label,
+                             safeguard_checklist_item_get_to_do_label (plan->ranked->pdata[i]));
+
+      safeguard_field_add_choice (step, item->id, label);
+    }
+}
+
 SafeguardFields *
 safeguard_step_done_describe (const SafeguardPlan *plan)
 {
@@ -49,6 +69,8 @@ safeguard_step_done_describe (const SafeguardPlan *plan)
         safeguard_field_add_choice (
             step, item->id, safeguard_checklist_item_get_to_do_label (plan->items->pdata[i]));
     }
+  if (plan != NULL)
+    add_withdrawals (step, plan);
   safeguard_fields_add (fields, "by", "Who did this?", SAFEGUARD_FIELD_TEXT);
 
   return fields;

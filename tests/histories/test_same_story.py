@@ -84,5 +84,27 @@ class MissedVisit(unittest.TestCase):
         self.assertEqual(self.list_due('wait 15')[0], [True])
 
 
+class Withdrawing(unittest.TestCase):
+    SENT = f'{SCHOOL}; onward-referral-sent service=mental-health'
+    CHALLENGED = f'{SCHOOL} neglect; referral-sent; no-further-action; decision-challenged; tick'
+
+    def test_a_tick_withdraws_only_its_own_referral(self):
+        case = play(f'{self.SENT}; onward-referral-sent service=housing; step-done step=chase-service@e2')
+        self.assertEqual([task.id for task in case.view.tasks if task.step == 'chase-service'], ['chase-service@e3'])
+
+    def test_it_is_offered_and_is_not_called_an_answer(self):
+        for moves, step in (f'{self.SENT}; tick', 'chase-service'), (self.CHALLENGED, 'challenge-result'):
+            case, task = play(moves), find(moves, step)
+            self.assertNotIn('step-done', {task.act for task in case.view.tasks})
+            [item] = [item for item in case.result.checklist if item.id == task.id]
+            [withdrawal] = [outcome for outcome in item.outcomes if outcome.act == 'step-done']
+            [form] = [step.schema for step in case.result.next_steps if step.act == 'step-done']
+            self.assertIn([task.id], [choice['enum'] for choice in form['properties']['step']['oneOf']])
+            self.assertNotIn('default', form['properties']['step'])
+            [done] = [item for item in case.then(f'tick {step}').result.checklist if item.id == task.id]
+            self.assertEqual((done.state, done.done_label), ('done', withdrawal.done_label))
+            self.assertNotEqual(done.done_label, item.done_label)
+
+
 if __name__ == '__main__':
     unittest.main()
