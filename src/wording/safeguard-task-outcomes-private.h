@@ -12,4 +12,5 @@ const SafeguardNode *safeguard_task_outcomes_find (const SafeguardLayers *layers
                                                    const char *act);
 /* The event of one entry in that list. */
 const char *safeguard_task_outcome_get_act (const SafeguardNode *outcome);
+gboolean safeguard_task_outcome_is_default (const SafeguardNode *outcome);
 void safeguard_task_outcomes_check (const SafeguardLayers *layers, SafeguardIssueLog *log);

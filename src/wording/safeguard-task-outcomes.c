@@ -5,6 +5,14 @@
 #define DEFAULTS "/org/safeguard/defaults/task-outcomes.yaml"
 
 static const SafeguardNode *
+peek_defaults (void)
+{
+  static SafeguardDocument *defaults;
+
+  return safeguard_step_defaults_load (DEFAULTS, &defaults);
+}
+
+static const SafeguardNode *
 get_section (const SafeguardLayers *layers, guint layer)
 {
   return safeguard_pack_find (safeguard_layers_get_pack (layers, layer), "task-outcomes");
@@ -28,8 +36,6 @@ safeguard_task_outcomes_find (const SafeguardLayers *layers,
                               const char *step,
                               const char *act)
 {
-  static SafeguardDocument *defaults;
-
   for (guint i = safeguard_layers_get_n_packs (layers); i-- > 0;)
     {
       const SafeguardNode *list = find_in (get_section (layers, i), kind, step, act);
@@ -38,7 +44,7 @@ safeguard_task_outcomes_find (const SafeguardLayers *layers,
         return list;
     }
 
-  return find_in (safeguard_step_defaults_load (DEFAULTS, &defaults), kind, step, act);
+  return find_in (peek_defaults (), kind, step, act);
 }
 
 const char *
@@ -46,6 +52,12 @@ safeguard_task_outcome_get_act (const SafeguardNode *outcome)
 {
   return outcome->kind == SAFEGUARD_NODE_SCALAR ? outcome->text
                                                 : safeguard_node_say (outcome, "act");
+}
+
+gboolean
+safeguard_task_outcome_is_default (const SafeguardNode *outcome)
+{
+  return outcome->document == peek_defaults ()->document;
 }
 
 static void
