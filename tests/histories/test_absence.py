@@ -44,5 +44,46 @@ class Returning(unittest.TestCase):
             self.assertEqual(list_open(f'{ABSENT}; wait 3; {later}'), [REPORT])
 
 
+class TellingTheSocialWorker(unittest.TestCase):
+    ACCEPTED = f'{SCHOOL} neglect; referral-sent; tick; referral-decided'
+    NEED = f'{ACCEPTED}; assessment-completed; child-in-need-plan-began; wait 7'
+    PLAN = f'{ACCEPTED}; strategy-discussion; initial-conference-held plan=yes; tick; wait 7'
+
+    def find(self, moves):
+        return [item for item in play(moves).result.checklist
+                if item.id.startswith('tell-of-absence') and item.state == 'due']
+
+    def test_it_is_for_today(self):
+        for held in self.ACCEPTED, self.NEED, self.PLAN, f'{SCHOOL} looked-after; tick':
+            for news in 'first-day-absent', 'facts home-educated':
+                self.assertEqual([str(item.urgency) for item in self.find(f'{held}; {news}')], ['today'], held)
+        for news in 'excluded-from-school', 'missing-from-education':
+            self.assertEqual(len(self.find(f'{self.NEED}; facts {news}')), 1)
+            self.assertIn('update-social-worker', play(f'{self.PLAN}; facts {news}').view.steps)
+
+    def test_when_it_does_not_start(self):
+        for before in (SCHOOL, f'{self.ACCEPTED}; assessment-completed',
+                       *(self.NEED.replace('safeguarding-lead', keeper) for keeper in ('parent', 'social-worker'))):
+            self.assertEqual(self.find(f'{before}; first-day-absent'), [], before)
+
+    def test_what_ends_it(self):
+        for later in ('tick', 'referral-sent', 'child-in-need-review-held', 'strategy-discussion', 'child-death-known',
+                      'child-in-need-plan-ended', 'case-closed'):
+            self.assertEqual(self.find(f'{self.NEED}; first-day-absent; wait 1; {later}'), [], later)
+
+    def test_a_return_only_stops_the_search(self):
+        [absent] = self.find(f'{self.PLAN}; first-day-absent')
+        [excluded] = self.find(f'{self.NEED}; facts excluded-from-school')
+        self.assertNotEqual(absent.to_do_label, excluded.to_do_label)
+        for later in 'returned-to-school', 'absence-reported':
+            [item] = self.find(f'{self.PLAN}; first-day-absent; wait 1; {later}')
+            self.assertEqual((item.id, item.to_do_label), (absent.id, excluded.to_do_label))
+
+    def test_home_education_is_passed_on_once(self):
+        told = f'{self.NEED}; facts home-educated; tick; wait 7'
+        self.assertEqual(self.find(f'{told}; facts home-educated'), [])
+        self.assertEqual(len(self.find(f'{told}; returned-to-school; wait 7; facts home-educated')), 1)
+
+
 if __name__ == '__main__':
     unittest.main()
