@@ -107,10 +107,10 @@ interface Events extends
     'referral-chased' | 'referral-decided' | 'referral-sent' | 'referred-to-inspectorate' | 'referred-to-lead-partners'
     | 'regulator-considered' | 'report-sent-before-publication' | 'report-shared-with-family' | 'request-received' |
     'request-refused' | 'request-sent' | 'response-agreed' | 'response-shared' | 'resumed' |
-    'return-home-interview-declined' | 'return-home-interview-held' | 'returns-complete' | 'review-closed' |
-    'review-health-assessment-completed' | 'review-meeting-held' | 'review-undertaken' | 'review-written' |
-    'reviews-ended' | 'risk-to-unborn-child-known' | 'safety-considered' | 'safety-plan-checked' | 'school-age-ended' |
-    'scrutiny-commissioned' | 'secretary-of-state-and-ofsted-notified' |
+    'return-home-interview-declined' | 'return-home-interview-held' | 'returned-to-school' | 'returns-complete' |
+    'review-closed' | 'review-health-assessment-completed' | 'review-meeting-held' | 'review-undertaken' |
+    'review-written' | 'reviews-ended' | 'risk-to-unborn-child-known' | 'safety-considered' | 'safety-plan-checked' |
+    'school-age-ended' | 'scrutiny-commissioned' | 'secretary-of-state-and-ofsted-notified' |
     'secretary-of-state-and-ofsted-notified-of-care-leaver' | 'seen-at-hospital' | 'seen-by-childrens-doctor' |
     'self-harm' | 'senior-manager-informed' | 'sexual-abuse' | 'sexual-activity' | 'sibling-harmed' |
     'significant-harm-suspected' | 'signs-of-harm' | 'social-care-informed' | 'substance-misuse-in-the-family' |

@@ -45,7 +45,7 @@ class Returning(unittest.TestCase):
 
 
 class TellingTheSocialWorker(unittest.TestCase):
-    ACCEPTED = f'{SCHOOL} neglect; referral-sent; tick; referral-decided'
+    ACCEPTED = f'{SCHOOL} neglect; referral-sent; tick; referral-received; referral-decided'
     NEED = f'{ACCEPTED}; assessment-completed; child-in-need-plan-began; wait 7'
     PLAN = f'{ACCEPTED}; strategy-discussion; initial-conference-held plan=yes; tick; wait 7'
 

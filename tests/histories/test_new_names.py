@@ -40,11 +40,9 @@ def write_overlay(folder, sections, version='1.13'):
 
 
 def describe(packs, move, name):
-    """The tasks, and the outcomes that they offer, after each move."""
+    """The tasks after each move, with the name replaced."""
     case = Case(packs=packs).then(f'{SCHOOL}; first-day-absent; referral-chased; wait 20; {move}; facts neglect')
-    return json.dumps([[sorted(stage.view.tasks), stage.view.urgency,
-                        [outcome.act for item in stage.result.checklist for outcome in item.outcomes
-                         if outcome.act == name]] for stage in case.stages()]).replace(name, OTHER)
+    return [sorted(str(task).replace(name, OTHER) for task in stage.view.tasks) for stage in case.stages()]
 
 
 class OlderOverlay(unittest.TestCase):
@@ -61,6 +59,14 @@ class OlderOverlay(unittest.TestCase):
                 with self.subTest(name=name, use=use):
                     self.assertEqual(describe(write_overlay(self.folder, sections), move, name), usual[use])
 
+    def test_its_event_is_not_an_outcome_of_our_task(self):
+        own = {'casework': {'events': {'returned-to-school': {}}, 'offers': {'returned-to-school': ['always']}}}
+        for packs, is_outcome in ((), True), (write_overlay(self.folder, own), False):
+            case = Case(packs=packs).then(f'{SCHOOL}; first-day-absent')
+            self.assertIn('returned-to-school', case.offers)
+            acts = [outcome.act for item in case.result.checklist for outcome in item.outcomes]
+            self.assertEqual('returned-to-school' in acts, is_outcome)
+
     def test_our_state_does_not_make_its_fact_true(self):
         sections = {'facts': {'absent': {'name': 'Absent', 'ask': 'Is a parent absent?'}},
                     'casework': {'steps': {'letter': {'for': [{'has-sign': 'absent'}], 'do': 'Write.'}}}}
@@ -76,7 +82,7 @@ class OlderOverlay(unittest.TestCase):
 
     def test_a_process_keeps_its_outcome(self):
         record = safeguard.Area.open('kent').create('process')
-        record.add('opened', process='child-missing-education')
+        record.add('opened', process='home-education')
         self.assertIn('returned-to-school', json.dumps([record.describe(event) for event in record.list_event_types()]))
 
 

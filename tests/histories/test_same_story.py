@@ -55,9 +55,10 @@ class UnsentReferral(unittest.TestCase):
 
     def test_a_young_carers_assessment_ends_only_that_referral(self):
         for other, is_open in ('', False), ('disabled', True), ('significant-welfare-concern', True):
-            moves = f'{SCHOOL} young-carer {other}'
-            self.assertIn('refer', play(moves).view.steps)
-            self.assertEqual('refer' in play(f'{moves}; young-carer-assessed').view.steps, is_open, other)
+            before = play(f'{SCHOOL} young-carer {other}')
+            refers = [any(task.act == 'referral-sent' for task in case.view.tasks)
+                      for case in (before, before.then('young-carer-assessed'))]
+            self.assertEqual(refers, [True, is_open], other)
 
 
 class SameWords(unittest.TestCase):
@@ -67,7 +68,7 @@ class SameWords(unittest.TestCase):
                          play(f'{SCHOOL} {sent}').result.summary.headline)
 
     def test_an_incidents_events_get_the_same_notice(self):
-        usual, gathered, met = (len(play(f'{COUNCIL} neglect; {event}').result.warnings)
+        usual, gathered, met = (len(play(f'{COUNCIL} neglect; {event}').result.summary.notices)
                                 for event in ('', 'facts-gathered', 'criteria-met'))
         self.assertEqual((gathered, met), (usual + 1, usual + 1))
 
@@ -76,12 +77,18 @@ class MissedVisit(unittest.TestCase):
     UNSEEN = f'{COUNCIL} abuse; {ACCEPTED}; strategy-discussion; tick; initial-conference-held plan=yes; tick'
 
     def list_due(self, moves):
+        """Whether the visit's row is protective, and the list's warnings."""
         case = play(f'{self.UNSEEN}; assessment-completed; core-group-held; {moves}')
-        due = case.record.area.list_due([case.record], at=case.now)
-        return [row['protective'] for row in due.answer['entries'] if 'plan-visit' in row['id']], due.answer
+        due = case.record.area.list_due([case.record], at=case.now).answer
+        [row] = [row for row in due['entries'] + due['undated'] if row['checklist_id'].startswith('plan-visit')]
+        return row.get('protective', False), due['alarms']
 
     def test_it_is_protective_once_it_presses(self):
-        self.assertEqual(self.list_due('wait 15')[0], [True])
+        self.assertEqual(self.list_due('wait 14'), (False, []))
+        self.assertEqual(self.list_due('wait 15'), (True, []))
+
+    def test_not_for_a_child_in_care(self):
+        self.assertFalse(self.list_due('became-looked-after; wait 120')[0])
 
 
 class Withdrawing(unittest.TestCase):

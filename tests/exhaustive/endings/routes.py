@@ -49,6 +49,8 @@ CONFERENCE = f'{COUNCIL} abuse; {ENQUIRY}; section-47-enquiry-completed conferen
 PLAN = f'{CONFERENCE}; initial-conference-held plan=yes'
 SECOND_ENQUIRY = 'facts unexplained-injury; strategy-discussion; child-seen'
 NEED = f'{COUNCIL} significant-welfare-concern; referral-received; referral-decided; child-seen'
+SCHOOL_NEED = f'{SCHOOL} neglect; referral-sent; referral-decided; assessment-completed; child-in-need-plan-began'
+SCHOOL_PLAN = f'{SCHOOL} abuse; referral-sent; referral-decided; strategy-discussion; initial-conference-held plan=yes'
 CONCERNS = [(entries, None) for entries in (
     f'{PLAN}; core-group-held; review-conference-held; child-protection-plan-ended',
     f'{CONFERENCE}; {SECOND_ENQUIRY}',
@@ -61,4 +63,5 @@ CONCERNS = [(entries, None) for entries in (
     'went-missing; child-found-or-returned',
     f'{COUNCIL}; private-fostering-notified; private-fostering-visited',
     f'{SCHOOL} abuse; referral-sent; no-further-action; decision-challenged',
+    f'{SCHOOL_NEED}; first-day-absent',
 )]

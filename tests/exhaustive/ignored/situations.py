@@ -44,6 +44,9 @@ ROUTES = {
         f'{CARE}; went-missing; child-found-or-returned', f'{COUNCIL}; private-fostering-notified',
         f'{COUNCIL}; private-fostering-notified; private-fostering-visited alone=no',
         f'{CARE} placement-type=parent-before-assessment', f'{NEED}; visit-attempted; visit-attempted',
+        f'{COUNCIL}; referral-received; facts neglect; referral-decided',
+        f'{COUNCIL}; became-looked-after placement-type=parent-before-assessment; care-order-made',
+        f'{routes.SCHOOL_PLAN}; facts excluded-from-school', f'{SCHOOL}; first-day-absent',
         f'*{SCHOOL} neglect; {ACTIONS}'],
     'incident': [
         '', 'authority-aware', 'referral-received', 'authority-aware; facts child-died',
