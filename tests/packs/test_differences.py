@@ -39,7 +39,7 @@ TOLD = {
         r'|(pack|reviews|thresholds|escalation|governance)\.(names|steps|families|first-screens|event-names'
         r'|timescale-words|order-of-questions)|timescale\.(applies-to|at-once|at-once-by|first-screen)',
     'the labels and layout of a checklist, which change no due date':
-        r'pack\.(record-steps|task-outcomes.*)|review-step\.(do|done|who|headline|short|why|same-as|order|in-summary)'
+        r'pack\.(record-steps.*|task-outcomes.*)|review-step\.(do|done|who|headline|short|why|same-as|order|in-summary)'
         r'|review-step\.(comes-first|milestone|essential|hidden-after|makes-safe|before-family|why-after|whole-plan)'
         r'|review-step\.also-overdue',
     'how a step of the advice is tracked; its duty is compared, with its urgency and timescales':
