@@ -39,6 +39,15 @@ class Stalled(FolderTest):
         self.assertEqual(list_rows(record, '2026-09-01'), [])
         self.assertEqual(list_rows(record, '2026-09-02'), ['scored'])
 
+    def test_only_a_date_that_is_still_in_the_future_stops_the_row(self):
+        for mend in 'correct', 'retract':
+            record = make('risk', '2026-06-01', ('raised', {'what': 'Staff', 'owner': 'police'}))
+            mistyped = record.add('note', text='The board has been told.', at='2027-06-01')
+            self.assertNotIn('scored', list_rows(record, '2026-09-02'))
+            getattr(record, mend)(mistyped, 'Wrong year', {'at': '2026-06-01'} if mend == 'correct' else {})
+            self.assertEqual(list_rows(record, '2026-09-01'), [])
+            self.assertEqual(list_rows(record, '2026-09-02'), ['scored'])
+
     def test_a_new_entry_restarts_the_wait(self):
         record = AREA.load(stalled_risk().to_json())
         record.add('note', text='The board has been reminded.')
