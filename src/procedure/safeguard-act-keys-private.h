@@ -7,3 +7,6 @@
 const char *safeguard_act_rule_say (const SafeguardActRule *act,
                                     const SafeguardProcedure *procedure,
                                     const char *key);
+/* Whether @act, which may be NULL, has `chased`. */
+gboolean safeguard_act_rule_is_chased (const SafeguardActRule *act,
+                                       const SafeguardProcedure *procedure);

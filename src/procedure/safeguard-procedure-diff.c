@@ -393,8 +393,8 @@ compare_effects (Comparison *self,
                  GListModel *const citations[2])
 {
   static const char *const terms[] = {
-      "enters",  "act-in",       "act-stage",          "expects", "implies",  "requires", "times",
-      "reopens", "act-replaces", "act-replaces-until", "urgency", "act-to-do"};
+      "enters",  "act-in",       "act-stage",          "expects", "implies",   "requires",  "times",
+      "reopens", "act-replaces", "act-replaces-until", "urgency", "act-to-do", "act-chased"};
   char *texts[2][G_N_ELEMENTS (terms)];
 
   for (guint side = 0; side < 2; side++)
@@ -416,6 +416,8 @@ compare_effects (Comparison *self,
       texts[side][10] = g_strdup (safeguard_act_rule_say (act, self->sides[side], "urgency"));
       texts[side][11] = g_strdup (safeguard_phrase (
           safeguard_act_rule_say (act, self->sides[side], "to-do") != NULL ? "is-yes" : "is-no"));
+      texts[side][12] = g_strdup (safeguard_phrase (
+          safeguard_act_rule_is_chased (act, self->sides[side]) ? "is-yes" : "is-no"));
     }
   for (guint i = 0; i < G_N_ELEMENTS (terms); i++)
     {

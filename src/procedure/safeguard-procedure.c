@@ -638,3 +638,11 @@ safeguard_procedure_peek_meant_act (const SafeguardProcedure *self, const char *
 
   return act != SAFEGUARD_NO_ACT ? safeguard_procedure_get_act (self, (guint)act) : NULL;
 }
+
+gboolean
+safeguard_act_rule_is_chased (const SafeguardActRule *act, const SafeguardProcedure *procedure)
+{
+  const char *chased = safeguard_act_rule_say (act, procedure, "chased");
+
+  return chased != NULL && safeguard_word_to_answer (chased) == 1;
+}

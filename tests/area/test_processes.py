@@ -3,7 +3,7 @@
 import pathlib
 import tempfile
 import unittest
-from datetime import date
+from datetime import date, timedelta
 
 import safeguard
 from results import not_empty
@@ -47,6 +47,50 @@ def to_do(record, *at):
 
 def score(number):
     return 'scored', {'score': number}
+
+
+class ChaseTest(unittest.TestCase):
+    RECEIVED = 'opened', {'process': 'freedom-of-information', 'at': '2026-06-01'}
+    CONSIDERED = 'exemptions-considered', {'at': '2026-06-02'}
+
+    def request(self, *events, **options):
+        return make('process', self.RECEIVED, self.CONSIDERED, *events, **options)
+
+    def assert_chased_after(self, record, step, last_calm_day):
+        calm, chased = (to_do(record, str(last_calm_day + timedelta(days)))[step] for days in (0, 1))
+        self.assertEqual((calm.urgency == 'today', chased.urgency, chased.state), (False, 'today', 'due'))
+
+    def test_a_request_is_chased_after_twenty_working_days(self):
+        self.assert_chased_after(self.request(), 'request-answered', date(2026, 6, 29))
+
+    def test_a_pause_delays_the_chase(self):
+        record = self.request(('paused', {'at': '2026-06-08', 'reason': 'Asked what was meant.'}))
+        self.assertNotEqual(record.evaluate('2026-09-01').summary.urgency, 'today')
+        record.add('resumed', at='2026-06-18')
+        self.assert_chased_after(record, 'request-answered', date(2026, 7, 9))
+
+    def test_only_its_own_new_date_delays_the_chase(self):
+        for step, last in ('request-answered', date(2026, 7, 27)), ('exemptions-considered', date(2026, 6, 29)):
+            moved = 'redated', {'at': '2026-06-01', 'step': step, 'due': '2026-07-27', 'reason': 'Extended.'}
+            self.assert_chased_after(make('process', self.RECEIVED, moved, self.CONSIDERED), 'request-answered', last)
+
+    def test_a_marac_and_its_safety_plan_are_chased(self):
+        record = make('process', ('opened', {'process': 'marac', 'at': '2026-03-02'}),
+                      ('marac-referral-made', {'at': '2026-03-02'}))
+        self.assert_chased_after(record, 'marac-held', to_do(record)['marac-held'].due)
+        # This pause is over before the safety plan exists, so it does not delay checking the plan.
+        record.add('paused', at='2026-03-03', reason='Moved away.')
+        record.add('resumed', at='2026-05-01')
+        record.add('marac-held', at='2026-05-05')
+        self.assert_chased_after(record, 'safety-plan-checked', to_do(record)['safety-plan-checked'].due)
+
+    def test_an_overlays_own_step_with_the_same_name_is_not_chased(self):
+        own = OWN_PACK.replace('task-group', 'freedom-of-information').replace('finished:', 'request-answered:')
+        with tempfile.TemporaryDirectory() as folder:
+            pack = pathlib.Path(folder, 'own.yaml')
+            pack.write_text(own)
+            item = to_do(make('process', self.RECEIVED, packs=[pack]))['request-answered']
+        self.assertNotEqual(item.urgency, 'today')
 
 
 class ProcessTest(unittest.TestCase):
