@@ -177,6 +177,8 @@ namespace Safeguard
     {
         [DataMember(Name = "fact")] public string Fact { get; private set; }
         [DataMember(Name = "ask")] public string Ask { get; private set; }
+        /// <summary>The id of the child that the question is about, or null. Give it as "child" with the answer.</summary>
+        [DataMember(Name = "child")] public string Child { get; private set; }
     }
 
     /// <summary>A line that only some summaries have, such as the level of need.</summary>

@@ -150,9 +150,12 @@ public final class AreaResult {
     public static final class Question {
         private String fact;
         private String ask;
+        private String child;
 
         public String fact() { return fact; }
         public String ask() { return ask; }
+        /** The id of the child that the question is about, or null. Give it as "child" with the answer. */
+        public String child() { return child; }
     }
 
     /** One step on a record's checklist. */

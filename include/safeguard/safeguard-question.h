@@ -27,4 +27,7 @@ const char *safeguard_question_get_from (SafeguardQuestion *self);
 SAFEGUARD_AVAILABLE_IN_1_0
 const char *const *safeguard_question_get_to (SafeguardQuestion *self);
 
+SAFEGUARD_AVAILABLE_IN_1_14
+const char *safeguard_question_get_child (SafeguardQuestion *self);
+
 G_END_DECLS

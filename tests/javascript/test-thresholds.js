@@ -70,6 +70,7 @@ await test('a ruling has a first screen', () => {
     assert(summary.get_family().includes('Do not tell the parents first'));
     assert([...summary.get_notices()][0].includes('Call 999'));
     assert([...summary.get_questions()].length <= 3);
+    assertEqual([...assess({present: ['neglect']}).get_questions()][0].get_child(), null);
     const [first] = [...summary.get_steps()];
     assertEqual([first.get_who(), first.get_by(), first.get_due_day()], ['the person with the concern', 'now', null]);
     assert(first.get_act().includes("children's social care"));

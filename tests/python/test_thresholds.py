@@ -170,6 +170,7 @@ class Rulings(ThresholdsCase):
         self.assertLess(len(summary.get_short()), 50)
         self.assertIn('Call 999', list(summary.get_notices())[0])
         self.assertLessEqual(len(list(summary.get_questions())), 3)
+        self.assertEqual({question.get_child() for question in ruling.get_questions()}, {None})
         first = list(summary.get_steps())[0]
         self.assertEqual((first.get_who(), first.get_by(), first.get_due_day()),
                          ('the person with the concern', 'now', None))
