@@ -5,6 +5,9 @@
 
 /* Takes @event, which replaces the one at @position in a history that has not been shared. */
 void safeguard_history_replace (SafeguardHistory *self, guint position, SafeguardEvent *event);
+/* The same, but the events from @position move up. An id still finds the first event that has it.
+ */
+void safeguard_history_insert (SafeguardHistory *self, guint position, SafeguardEvent *event);
 
 /* As safeguard_history_steal_type(), for the events that @matches accepts. (transfer full) */
 GPtrArray *safeguard_history_steal (SafeguardHistory *self, gboolean (*matches) (SafeguardEvent *));

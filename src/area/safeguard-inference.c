@@ -36,7 +36,18 @@ safeguard_history_infer (SafeguardHistory *self, guint position, SafeguardInfere
                                .source = entry};
   SafeguardEvent *inferred = safeguard_event_make (&parts, NULL);
 
-  safeguard_history_replace (self, position, inferred);
+  if (inference.keeps_entry)
+    safeguard_history_insert (self, position + 1, inferred);
+  else
+    safeguard_history_replace (self, position, inferred);
 
   return inferred;
+}
+
+gboolean
+safeguard_history_has_source (SafeguardHistory *self, SafeguardEvent *event)
+{
+  SafeguardEvent *source = safeguard_event_peek_source (event);
+
+  return source != NULL && safeguard_history_find (self, safeguard_event_get_id (event)) == source;
 }

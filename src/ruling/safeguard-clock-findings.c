@@ -3,6 +3,7 @@
 
 #include "safeguard-clock-holiday-end-private.h"
 #include "safeguard-clock-private.h"
+#include "safeguard-event-private.h"
 #include "safeguard-finding-private.h"
 #include "safeguard-gap-private.h"
 #include "safeguard-list-private.h"
@@ -310,12 +311,14 @@ add_standing_again (SafeguardClock *clock, GPtrArray *findings)
 
   g_autofree char *when = name_moment (*safeguard_event_peek_moment (event));
   g_autofree char *before = name_moment (*safeguard_event_peek_moment (fallen));
+  SafeguardEvent *source = safeguard_event_peek_source (event);
   g_autoptr (GListModel) citations = safeguard_clock_get_citations (clock);
-  g_ptr_array_add (
-      findings, safeguard_finding_new (
-                    "clock-stands-again", citations, NULL, "name", safeguard_clock_get_name (clock),
-                    "event", safeguard_event_get_event_type (event), "when", when, "fallen",
-                    safeguard_event_get_event_type (fallen), "fallen-when", before, NULL));
+  g_ptr_array_add (findings, safeguard_finding_new (
+                                 "clock-stands-again", citations, NULL, "name",
+                                 safeguard_clock_get_name (clock), "event",
+                                 safeguard_event_get_event_type (source != NULL ? source : event),
+                                 "when", when, "fallen", safeguard_event_get_event_type (fallen),
+                                 "fallen-when", before, NULL));
 }
 
 static void
