@@ -227,7 +227,7 @@ governance:
         - {id: done, name: Done, holder: executive, cite: {document: rules}}
       acts:
         agreed: {name: The audit is agreed, cite: {document: rules}}
-        begun: {name: The audit begins, cite: {document: rules}}
+        begun: {name: The audit begins, chased: true, cite: {document: rules}}
       cite: {document: rules}
   one-person-two-seats: {counts: once, cite: {document: rules}}
   boards:
