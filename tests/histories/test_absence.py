@@ -53,6 +53,12 @@ class TellingTheSocialWorker(unittest.TestCase):
         return [item for item in play(moves).result.checklist
                 if item.id.startswith('tell-of-absence') and item.state == 'due']
 
+    def test_an_acceptance_is_enough_until_the_case_ends(self):
+        accepted = f'{SCHOOL} neglect; referral-sent; tick; referral-decided; wait 7'
+        self.assertEqual(len(self.find(f'{accepted}; first-day-absent')), 1)
+        for end in 'no-further-action', 'assessment-completed', 'case-closed':
+            self.assertEqual(self.find(f'{accepted}; {end}; first-day-absent'), [], end)
+
     def test_it_is_for_today(self):
         for held in self.ACCEPTED, self.NEED, self.PLAN, f'{SCHOOL} looked-after; tick':
             for news in 'first-day-absent', 'facts home-educated':
