@@ -12,12 +12,13 @@ import operator
 import pathlib
 import re
 import sys
-from typing import Any, Iterable, Iterator
+from typing import Any, Collection, Iterable, Iterator
 
 import owning_getters
 import safeguard
 
 ROOT = pathlib.Path(__file__).resolve().parents[1]
+PROCESS = '### process: '
 NOTICE = '<!-- Written by ./run reference. Do not edit. -->'
 EVENTS = '''# Event reference
 
@@ -96,8 +97,9 @@ class SharedRows:
         shared = self.names_in(rows)
         return table(self.head, (row for row in rows if row[0] not in shared))
 
-    def own_table_and_names(self, rows: list[Row]) -> str:
-        names, anchor = ', '.join(self.names_in(rows)), self.title.lower().replace(' ', '-')
+    def own_table_and_names(self, rows: list[Row], already_named: Collection[str] = ()) -> str:
+        names = ', '.join(name for name in self.names_in(rows) if name not in already_named)
+        anchor = self.title.lower().replace(' ', '-')
         return self.own_table(rows) + (names and f'\n[{self.title}](#{anchor}): {names}.\n')
 
     def section(self) -> str:
@@ -127,7 +129,7 @@ class Schema:
             return codes(node.get('enum') or [node['const']])
         if 'items' in node:
             return 'list of ' + self.type_of(node['items'])
-        if isinstance(node.get('additionalProperties'), dict):
+        if isinstance(node.get('additionalProperties'), dict) and 'properties' not in node:
             return 'map of ' + self.type_of(node['additionalProperties'])
         if 'anyOf' in node:
             if node['anyOf'][-1].get('items', {}).get('required') == ['id']:
@@ -281,8 +283,14 @@ def write_events() -> str:
     shared_events = SharedRows('Shared events', EVENT_COLUMNS, all_events, MIN_USES_OF_SHARED_EVENT)
     shared_fields = SharedRows('Shared fields', FIELD_COLUMNS, all_fields, MIN_USES_OF_SHARED_EVENT)
     page = EVENTS
+    of_processes = [shared_events.names_in(events) for heading, events, _ in sections if heading.startswith(PROCESS)]
+    in_every_process = [name for name in of_processes[0] if all(name in names for names in of_processes)]
     for heading, events, fields in sections:
-        page += f'\n{heading}\n' + shared_events.own_table_and_names(events) + shared_fields.own_table(fields)
+        already_named = in_every_process if heading.startswith(PROCESS) else []
+        page += f'\n{heading}\n' + shared_events.own_table_and_names(events, already_named)
+        page += shared_fields.own_table(fields)
+        if heading == '## process':
+            page += f'\nOnce it is open, every process has these shared events: {", ".join(in_every_process)}.\n'
     return page + shared_events.section() + shared_fields.section()
 
 
