@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Follows each document's checklist from the first report to closure, doing only what it asks.
 
-Every step that the document requires must be offered. tests/exhaustive/endings checks which tasks each entry may end."""
+Every step that the document requires must be offered.
+tests/exhaustive/endings checks which tasks each entry may end."""
 import functools
 import unittest
 
