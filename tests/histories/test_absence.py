@@ -85,6 +85,12 @@ class TellingTheSocialWorker(unittest.TestCase):
             [item] = self.find(f'{self.PLAN}; first-day-absent; wait 1; {later}')
             self.assertEqual((item.id, item.to_do_label), (absent.id, excluded.to_do_label))
 
+    def test_a_new_absence_starts_the_search_while_the_task_is_open(self):
+        [absent] = self.find(f'{self.NEED}; first-day-absent')
+        for earlier in 'first-day-absent; returned-to-school', 'facts excluded-from-school', 'facts home-educated':
+            [item] = self.find(f'{self.NEED}; {earlier}; wait 7; first-day-absent')
+            self.assertEqual(item.to_do_label, absent.to_do_label, earlier)
+
     def test_home_education_is_passed_on_once(self):
         told = f'{self.NEED}; facts home-educated; tick; wait 7'
         self.assertEqual(self.find(f'{told}; facts home-educated'), [])
