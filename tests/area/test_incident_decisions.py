@@ -76,6 +76,14 @@ class VoteToNotifyTest(unittest.TestCase):
                 self.assertEqual(find_due(create(*entries, abuse='no'), 'notification-sent'),
                                  date(2025, 6, 9) if is_due else None)
 
+    def test_a_vote_with_too_few_ballots_does_not_replace_a_carried_one(self):
+        view = 5, 'partners-for-notifying', {'by': 'police'}
+        empty = vote(4, NOTIFY, '')
+        for later in [empty], [vote(4, NOTIFY, 'yes')], [empty, view]:
+            with self.subTest(later):
+                record = create(vote(3, NOTIFY), *later, abuse='no')
+                self.assertEqual(find_due(record, 'notification-sent'), date(2025, 6, 9))
+
     def test_a_vote_against_never_ends_a_duty_that_the_facts_give(self):
         record = create(vote(3, NOTIFY), vote(4, NOTIFY, 'no no no'))
         self.assertEqual(find_due(record, 'notification-sent'), date(2025, 6, 9))
