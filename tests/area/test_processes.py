@@ -74,6 +74,11 @@ class ChaseTest(unittest.TestCase):
             moved = 'redated', {'at': '2026-06-01', 'step': step, 'due': '2026-07-27', 'reason': 'Extended.'}
             self.assert_chased_after(make('process', self.RECEIVED, moved, self.CONSIDERED), 'request-answered', last)
 
+    def test_the_latest_new_date_counts(self):
+        moves = [('redated', {'at': at, 'step': 'request-answered', 'due': due, 'reason': 'Agreed.'})
+                 for at, due in (('2026-06-08', '2026-08-28'), ('2026-06-15', '2026-07-10'))]
+        self.assert_chased_after(self.request(*moves), 'request-answered', date(2026, 7, 10))
+
     def test_a_marac_and_its_safety_plan_are_chased(self):
         record = make('process', ('opened', {'process': 'marac', 'at': '2026-03-02'}),
                       ('marac-referral-made', {'at': '2026-03-02'}))

@@ -25,7 +25,7 @@ has_waited (const SafeguardItemParts *parts, SafeguardResult *result, const Safe
 {
   g_autoptr (GPtrArray) events = safeguard_history_sort_events (result->context.history);
   SafeguardDayNumber started = parts->clock != NULL ? parts->clock->started.day : 0;
-  SafeguardDayNumber due = parts->due, paused = 0;
+  SafeguardDayNumber due = parts->due, suggested = parts->due, paused = 0;
 
   for (guint i = 0; i < events->len; i++)
     {
@@ -34,12 +34,15 @@ has_waited (const SafeguardItemParts *parts, SafeguardResult *result, const Safe
       SafeguardDayNumber day = MAX (safeguard_event_peek_moment (event)->day, started);
       SafeguardDayNumber agreed = read_new_date (event, act);
 
-      due = MAX (due, agreed);
+      /* The latest new date replaces an earlier one, even if it is sooner. */
+      if (agreed != 0)
+        due = MAX (suggested, agreed);
       if (paused == 0 && safeguard_event_is_of_type (event, SAFEGUARD_EVENT_PAUSED))
         paused = day;
       else if (paused != 0 && safeguard_event_is_of_type (event, SAFEGUARD_EVENT_RESUMED))
         {
           due += day - paused;
+          suggested += day - paused;
           paused = 0;
         }
     }
