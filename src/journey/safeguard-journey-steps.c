@@ -86,6 +86,12 @@ safeguard_journey_timescale_has (const char *id, const char *key, const char *va
          == 0;
 }
 
+gboolean
+safeguard_journey_accepts_by_id (const char *type)
+{
+  return safeguard_node_list_has (get_section ("only-by-id"), type);
+}
+
 static gpointer
 read_events (gpointer unused)
 {

@@ -106,7 +106,7 @@ safeguard_journey_accepts_event (SafeguardRecord *record, SafeguardEvent *event,
 
   if (!safeguard_journey_check_size (self, error))
     return FALSE;
-  if (safeguard_step_find (type) != NULL
+  if (safeguard_step_find (type) != NULL || safeguard_journey_accepts_by_id (type)
       || safeguard_timescales_check_event (self->journeys->timescales, type, NULL, NULL))
     return TRUE;
   reject_type (type, error);

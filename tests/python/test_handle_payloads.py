@@ -13,7 +13,7 @@ DANGER = 'he is being attacked right now'
 # Each is how to make the input, how to assess it, and an event that it accepts with any payload.
 CHECKED_BY_RECORD = [
     (lambda: Safeguard.Concern(POLICY.thresholds, present=['additional-need']), POLICY.thresholds.assess_at, event)
-    for event in ('referral-received', 'seen-at-hospital', 'return-home-interview-declined')] + [
+    for event in ('referral-received', 'seen-at-hospital', 'return-home-interview-declined', 'returned-to-school')] + [
     (lambda: Safeguard.Incident(POLICY.reviews, present=['child-seriously-harmed']), POLICY.reviews.assess_at,
      'authority-aware'),
     (lambda: Safeguard.Journey(POLICY.journeys, 'c-1'), POLICY.journeys.follow_at, 'referral-received')]

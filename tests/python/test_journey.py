@@ -47,6 +47,15 @@ class JourneyTest(unittest.TestCase):
         self.assertRegex(follow(overdue).headline, '^See the child')
         self.assertRegex(follow({**overdue, 'child-seen': '2026-01-02'}).headline, '^Complete the assessment')
 
+    def test_a_return_to_school_ends_the_report_of_an_absence(self):
+        def list_clocks(events):
+            journey = Safeguard.Journey(self.journeys, 'c-2', events=events)
+            return [clock.get_id() for clock in self.journeys.follow_at(journey, '2026-01-05T17:00').clocks]
+
+        absent = {'first-day-absent': '2025-12-01'}
+        self.assertEqual(list_clocks(absent), ['missing-from-school'])
+        self.assertEqual(list_clocks({**absent, 'returned-to-school': '2025-12-03'}), [])
+
     def test_a_refused_referral_is_never_offered_the_event_for_acceptance(self):
         for name in 'referral-declined', 'referral-refused', 'camhs-referral-declined':
             with self.assertRaises(GLib.Error) as caught:

@@ -224,6 +224,9 @@ refusals:
            consent, entry, access, visit, chase, challenge, yet, still]
   ignored: [a, an, the, was, is, by, case, it, down, away, back, out, "on"]
 
+# These are accepted only by their ids, as a timescale's events are. In a note, "not returned to school" must stay a possible sign of harm.
+only-by-id: [returned-to-school]
+
 # `needs` is the kind of data without which nobody can tell whether the timescale was met.
 timescales:
   referral-decision: {needs: decisions}
