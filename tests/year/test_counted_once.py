@@ -133,6 +133,12 @@ class CarriedItemTest(unittest.TestCase):
                 '17 Sep 2025': f'{head}2,{self.DONE}2,{self.DRAFT}'}
         self.assertEqual(self.count_late(tabs), 0)
 
+    def test_another_reviews_plan_is_not_a_copy(self):
+        head = 'Source,' + self.HEAD
+        tabs = {'14 May 2025': f'{head}Child A,{self.OPEN}Child A,{self.DRAFT}',
+                '17 Sep 2025': f'{head}Child B,{self.DONE}Child B,{self.DRAFT}'}
+        self.assertEqual(self.count_late(tabs), 1)
+
     def test_two_reviews_can_set_the_same_task_in_one_list(self):
         for source, n_late in ('Child B', 1), ('Child A', 0), ('', 0):
             with self.subTest(source):

@@ -44,6 +44,7 @@ typedef struct
   gboolean is_answered;      /* the mapping has a line about it */
   gboolean is_said_separate; /* that line is "no" */
   gboolean has_dropped_item; /* an open item is in no later table */
+  gboolean has_other_source; /* an item is in a later table too, but from another source */
   guint n_found;             /* the items that are in a later table */
 
   gboolean *is_carried; /* for each row */
@@ -132,6 +133,16 @@ find_later (const Comparison *self, const Item *item)
   return next != NULL && safeguard_office_is_same_title (item->title, next->title) ? next : NULL;
 }
 
+static gboolean
+is_listed_from_other_source (const Comparison *self, const Item *item)
+{
+  const Item *next = g_hash_table_lookup (self->later->of_any_source, &item->key_without_source);
+
+  return item->key != item->key_without_source && next != NULL
+         && next->key != next->key_without_source
+         && !g_hash_table_contains (self->later->items, &item->key);
+}
+
 static void
 list_items (Comparison *self)
 {
@@ -145,6 +156,7 @@ list_items (Comparison *self)
         self->n_found++;
       else if (!item.is_closed)
         self->has_dropped_item = TRUE;
+      self->has_other_source |= is_listed_from_other_source (self, &item);
       g_array_append_val (self->items, item);
     }
   SAFEGUARD_ARRAY_FOREACH (Item, item, self->items)
@@ -266,7 +278,7 @@ may_be_copy (const Comparison *self)
       = self->copy->is_called_old || (self->is_answered && !self->copy->is_said_earlier);
   gboolean is_all_in_one_table = self->n_carried == self->items->len && !self->has_several_carriers;
 
-  return is_said_copy || is_all_in_one_table || self->has_stale_item;
+  return is_said_copy || is_all_in_one_table || (self->has_stale_item && !self->has_other_source);
 }
 
 static void
