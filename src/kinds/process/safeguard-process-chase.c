@@ -25,7 +25,7 @@ has_waited (const SafeguardItemParts *parts, SafeguardResult *result, const Safe
 {
   g_autoptr (GPtrArray) events = safeguard_history_sort_events (result->context.history);
   SafeguardDayNumber started = parts->clock != NULL ? parts->clock->started.day : 0;
-  SafeguardDayNumber due = parts->due, suggested = parts->due, paused = 0;
+  SafeguardDayNumber suggested = parts->due, due = suggested, paused = 0;
 
   for (guint i = 0; i < events->len; i++)
     {
