@@ -90,6 +90,13 @@ class RegisterTest(unittest.TestCase):
         tabs = {'Executive': head + '14/05/2025,Council,Present\n14/05/2025,Police,Apologies\n',
                 'Training subgroup': head + '15/05/2025,Council,✓\n15/05/2025,Police,\n'}
         self.check({'attendance.xlsx': tabs}, (2, 4), 'mark blank = absent')
+        rows = [f'{group},{row}\n' for group, tab in tabs.items() for row in tab.splitlines()[1:]]
+        self.check({'attendance.csv': 'Group,' + head + ''.join(rows)}, (2, 4), 'mark blank = absent')
+
+    def test_a_group_may_be_named_on_only_one_tab(self):
+        tabs = {'14 May 2025': 'Group,Organisation,Attendance\nExecutive,Council,Present\nExecutive,Police,Apologies\n',
+                '17 Sep 2025': 'Organisation,Attendance\nCouncil,Present\nCafcass,\n'}
+        self.check({'Executive attendance.xlsx': tabs}, (2, 3))
 
     def test_the_row_under_a_joiner_is_not_headings(self):
         register = ('Name,Organisation,14/05/2025,17/09/2025,10/12/2025,11/03/2026\n'
