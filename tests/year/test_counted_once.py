@@ -119,7 +119,7 @@ class CarriedItemTest(unittest.TestCase):
         return sheets.report({'log.xlsx': tabs})['actions_by_source']['all']['late_at_the_end']
 
     def test_a_column_that_only_names_the_review_keeps_its_actions_apart(self):
-        for heading in 'Review', 'Case':
+        for heading in 'Review', 'Case', 'Review name', 'Case ref':
             head, later = f'{heading},{self.HEAD}', self.DONE.replace('30/06', '30/11')
             for review, n_late in ('Child B', 1), ('Child A', 0):
                 with self.subTest(heading=heading, review=review):
@@ -135,9 +135,32 @@ class CarriedItemTest(unittest.TestCase):
 
     def test_another_reviews_plan_is_not_a_copy(self):
         head = 'Source,' + self.HEAD
-        tabs = {'14 May 2025': f'{head}Child A,{self.OPEN}Child A,{self.DRAFT}',
-                '17 Sep 2025': f'{head}Child B,{self.DONE}Child B,{self.DRAFT}'}
-        self.assertEqual(self.count_late(tabs), 1)
+        later = f'{head}Child B,{self.DONE}Child B,{self.DRAFT}'
+        for name, owner in ('14 May 2025', 'Police'), ('14 May 2025', 'Council'), ('Old reviews', 'Police'):
+            with self.subTest(name=name, owner=owner):
+                earlier = f'{head}Child A,{self.OPEN}Child A,{self.DRAFT}'
+                tabs = {name: earlier.replace('Police', owner).replace('Health', owner), '17 Sep 2025': later}
+                self.assertEqual(self.count_late(tabs), 1)
+
+    def test_a_row_with_no_source_does_not_close_the_actions_of_two_reviews(self):
+        earlier = f'Source,{self.HEAD}Child A,{self.OPEN}Child B,{self.OPEN}Audit,{self.DRAFT}'
+        tabs = {'14 May 2025': earlier, '17 Sep 2025': self.HEAD + self.DONE + self.DRAFT + self.AGREE}
+        self.assertEqual(self.count_late(tabs), 2)
+        tabs['17 Sep 2025'] += self.DONE
+        self.assertEqual(self.count_late(tabs), 0)
+
+    def test_an_open_action_that_differs_only_in_its_source_is_a_data_error(self):
+        head = 'Source,' + self.HEAD
+        files = {'log.xlsx': {'14 May 2025': f'{head}Child A,{self.DRAFT}', '17 Sep 2025': f'{head}Review A,{self.DRAFT}'}}
+        self.assertEqual([error['sheet'] for error in sheets.errors(sheets.year(files))], ['14 May 2025'])
+        self.assertEqual(sheets.errors(sheets.year(files, 'copy actions: log xlsx, 14 may 2025 = no')), [])
+        files['log.xlsx']['17 Sep 2025'] = f'{head}Review A,{self.DRAFT}'.replace('Health', 'Police')
+        self.assertEqual(sheets.errors(sheets.year(files)), [])
+
+    def test_the_item_on_an_agenda_is_not_a_source(self):
+        head = 'Agenda ref,' + self.HEAD
+        tabs = {'14 May 2025': f'{head}4a,{self.OPEN}4a,{self.DRAFT}', '17 Sep 2025': f'{head}2b,{self.DONE}2b,{self.DRAFT}'}
+        self.assertEqual(self.count_late(tabs), 0)
 
     def test_two_reviews_can_set_the_same_task_in_one_list(self):
         for source, n_late in ('Child B', 1), ('Child A', 0), ('', 0):
@@ -192,9 +215,10 @@ class SessionTest(unittest.TestCase):
         self.check([',Hall,18', '09:30,Hall,18', '13:30,,7'], (2, 25))
 
     def test_sessions_may_be_on_different_tabs(self):
-        head = 'Date,Course,Time,Venue,Attended\n'
-        tabs = {'North': head + '12/05/2025,Neglect,09:30,Hall,22\n13/05/2025,Safer sleep,09:30,Hall,1\n',
-                'South': head + '12/05/2025,Neglect,13:30,Library,18\n14/05/2025,Exploitation,09:30,Hall,1\n'}
+        tabs = {'North': 'Date,Course,Time,Venue,Attended\n'
+                         '12/05/2025,Neglect,09:30,Hall,22\n13/05/2025,Safer sleep,09:30,Hall,1\n',
+                'South': 'Date,Course,Venue,Time,Attended\n'
+                         '12/05/2025,Neglect,Library,13:30,18\n14/05/2025,Exploitation,Hall,09:30,1\n'}
         training = sheets.report({'training.xlsx': tabs})['training']
         self.assertEqual((training['courses_held'], training['came']), (4, 42))
 

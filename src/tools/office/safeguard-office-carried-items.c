@@ -15,9 +15,11 @@ typedef struct
 {
   guint64 key; /* 0 if nothing identifies the row */
   guint64 key_without_source;
+  guint64 source; /* 0 if the row does not give one */
   guint64 terms;
-  guint n_alike;     /* the items in its table that have its key */
-  const char *title; /* folded */
+  guint n_alike;         /* the items in its table that have its key */
+  guint n_of_any_source; /* those that have its key_without_source */
+  const char *title;     /* folded */
   gboolean is_closed;
   gboolean has_code; /* a reference such as A12, and not only a number */
   gboolean has_date_raised;
@@ -32,6 +34,8 @@ typedef struct
   GHashTable *items;         /* a set of Item, by key */
   GHashTable *of_any_source; /* the same items, by key_without_source */
   GHashTable *ids;           /* a set of the ids of their facts */
+  GHashTable *sources;       /* a set of hashes: the id of each item that has a source, with that
+                              * source and with none */
 } Later;
 
 /* The comparison of one table with the later ones. */
@@ -44,7 +48,7 @@ typedef struct
   gboolean is_answered;      /* the mapping has a line about it */
   gboolean is_said_separate; /* that line is "no" */
   gboolean has_dropped_item; /* an open item is in no later table */
-  gboolean has_other_source; /* an item is in a later table too, but from another source */
+  gboolean has_other_source; /* an item is in a later table too, but perhaps from another source */
   guint n_found;             /* the items that are in a later table */
 
   gboolean *is_carried; /* for each row */
@@ -52,6 +56,7 @@ typedef struct
   const SafeguardTableCopy *carrier; /* a table that has some of them */
   gboolean has_several_carriers;
   gboolean has_stale_item; /* one that was not carried is open, or is listed later with changes */
+  gboolean has_doubtful_source;        /* one that was not carried differs only in its source */
   const SafeguardTableCopy *unordered; /* a table that differs, and may not be later */
   const SafeguardTableCopy *doubled;   /* a table that has an item with other terms */
 } Comparison;
@@ -110,7 +115,8 @@ describe_item (SafeguardOffice *self, SafeguardTableCopy *copy, const SafeguardT
                                  GPOINTER_TO_SIZE (group != NULL ? group : copy->table->group))
              + hash_fields (copy, row, fixed_fields) + safeguard_office_find_matter (&line);
   item.key_without_source = item.key;
-  item.key += safeguard_office_hash_source (&line);
+  item.source = safeguard_office_hash_source (&line);
+  item.key += item.source;
   item.terms = hash_fields (copy, row, term_fields);
 
   return item;
@@ -123,30 +129,36 @@ find_later (const Comparison *self, const Item *item)
     return NULL;
 
   const Later *later = self->later;
-  gboolean has_source = item->key != item->key_without_source;
   const Item *next = g_hash_table_lookup (later->items, &item->key);
 
   if (next == NULL)
-    next = g_hash_table_lookup (has_source ? later->items : later->of_any_source,
+    next = g_hash_table_lookup (item->source != 0 ? later->items : later->of_any_source,
                                 &item->key_without_source);
 
   return next != NULL && safeguard_office_is_same_title (item->title, next->title) ? next : NULL;
 }
 
+static guint64
+hash_with_source (const Item *item, guint64 source)
+{
+  return safeguard_hash_mix (item->fact->id, source);
+}
+
+/* This compares only what the search for copies does, so the owners may differ. */
 static gboolean
 is_listed_from_other_source (const Comparison *self, const Item *item)
 {
-  const Item *next = g_hash_table_lookup (self->later->of_any_source, &item->key_without_source);
+  guint64 any = hash_with_source (item, 0), same = hash_with_source (item, item->source);
 
-  return item->key != item->key_without_source && next != NULL
-         && next->key != next->key_without_source
-         && !g_hash_table_contains (self->later->items, &item->key);
+  return g_hash_table_contains (self->later->sources, &any)
+         && !g_hash_table_contains (self->later->sources, &same);
 }
 
 static void
 list_items (Comparison *self)
 {
   g_autoptr (GHashTable) counts = g_hash_table_new (g_int64_hash, g_int64_equal);
+  g_autoptr (GHashTable) of_any_source = g_hash_table_new (g_int64_hash, g_int64_equal);
 
   SAFEGUARD_ARRAY_FOREACH (SafeguardTableFact, fact, self->copy->facts)
     {
@@ -154,21 +166,48 @@ list_items (Comparison *self)
 
       if (find_later (self, &item) != NULL)
         self->n_found++;
-      else if (!item.is_closed)
-        self->has_dropped_item = TRUE;
-      self->has_other_source |= is_listed_from_other_source (self, &item);
+      else
+        {
+          self->has_dropped_item |= !item.is_closed;
+          self->has_other_source |= is_listed_from_other_source (self, &item);
+        }
       g_array_append_val (self->items, item);
     }
   SAFEGUARD_ARRAY_FOREACH (Item, item, self->items)
-    safeguard_hash_count_up (counts, &item->key);
+    {
+      safeguard_hash_count_up (counts, &item->key);
+      safeguard_hash_count_up (of_any_source, &item->key_without_source);
+    }
   SAFEGUARD_ARRAY_FOREACH (Item, item, self->items)
     {
       const Item *next = find_later (self, item);
 
       item->n_alike = safeguard_hash_count (counts, &item->key);
+      item->n_of_any_source = safeguard_hash_count (of_any_source, &item->key_without_source);
       /* Two reviews may have set the same task, and one later row cannot be both. */
       self->has_dropped_item |= !item->is_closed && next != NULL && next->n_alike < item->n_alike;
     }
+}
+
+/* A later row with no source cannot stand for the same task in two reviews. */
+static gboolean
+may_have_other_source (const Item *item, const Item *next)
+{
+  gboolean has_several_sources = item->n_of_any_source > item->n_alike;
+  gboolean has_lost_source = item->source != 0 && next->source == 0;
+
+  return has_several_sources && has_lost_source && next->n_of_any_source < item->n_of_any_source;
+}
+
+/* Whether an open item differs from a later one only in its source, which may have been reworded.
+ */
+static gboolean
+differs_only_in_source (const Comparison *self, const Item *item)
+{
+  const Item *next = g_hash_table_lookup (self->later->of_any_source, &item->key_without_source);
+
+  return item->key != 0 && !item->is_closed && next != NULL && next->source != item->source
+         && next->terms == item->terms && safeguard_office_is_same_title (item->title, next->title);
 }
 
 /* A date in a workbook's name is shared by its tabs, so it does not put them in order. */
@@ -255,6 +294,11 @@ compare_item (Comparison *self, const Item *item)
       if (!item->is_closed && !are_dated_apart (item, next) && !self->is_said_separate)
         self->doubled = next->copy;
     }
+  else if (next != NULL && may_have_other_source (item, next))
+    {
+      item->row->is_separate = TRUE;
+      self->has_other_source = TRUE;
+    }
   else if (next != NULL && may_be_other_plan (self, item, next))
     {
       item->row->is_separate = TRUE;
@@ -265,6 +309,8 @@ compare_item (Comparison *self, const Item *item)
       carry (self, item, next);
       return;
     }
+  if (next == NULL || may_have_other_source (item, next))
+    self->has_doubtful_source |= differs_only_in_source (self, item);
   self->has_stale_item
       |= !item->is_closed || g_hash_table_contains (self->later->ids, &item->fact->id);
 }
@@ -274,11 +320,11 @@ compare_item (Comparison *self, const Item *item)
 static gboolean
 may_be_copy (const Comparison *self)
 {
-  gboolean is_said_copy
-      = self->copy->is_called_old || (self->is_answered && !self->copy->is_said_earlier);
+  gboolean is_said_copy = self->is_answered && !self->copy->is_said_earlier;
+  gboolean looks_old = self->copy->is_called_old || self->has_stale_item;
   gboolean is_all_in_one_table = self->n_carried == self->items->len && !self->has_several_carriers;
 
-  return is_said_copy || is_all_in_one_table || (self->has_stale_item && !self->has_other_source);
+  return is_said_copy || is_all_in_one_table || (looks_old && !self->has_other_source);
 }
 
 static void
@@ -322,10 +368,22 @@ report (const Comparison *self)
                              "some items are also in %s with another date or score, so they count "
                              "twice. If they are the same, name each sheet as in 'Jul 2025'",
                              safeguard_table_copy_get_place (self->office, self->doubled));
+  if (self->has_doubtful_source && !self->is_said_separate)
+    safeguard_office_remark (self->office, SAFEGUARD_YEAR_REMARK_FAULT, at,
+                             "some actions are also in another table with a different source, so "
+                             "both count. If they are the same, give them the same source. If not, "
+                             "answer 'copy %s = no'",
+                             safeguard_table_copy_get_subject (self->office, self->copy));
   if (self->n_carried > 0)
     safeguard_office_remark (self->office, SAFEGUARD_YEAR_REMARK_READ_AS, at,
                              "items that are also in a later table are counted there: %u of %u",
                              self->n_carried, self->items->len);
+}
+
+static void
+add_hash (GHashTable *set, guint64 hash)
+{
+  g_hash_table_add (set, g_memdup2 (&hash, sizeof hash));
 }
 
 /* Removes the rows that were carried, and adds the other items to @later. */
@@ -345,6 +403,10 @@ keep_own_items (const Comparison *self, Later *later)
         /* This comes first, because adding an item frees any other that has its key. */
         g_hash_table_replace (later->of_any_source, &kept->key_without_source, kept);
         g_hash_table_add (later->items, kept);
+        if (item->source == 0)
+          continue;
+        add_hash (later->sources, hash_with_source (item, 0));
+        add_hash (later->sources, hash_with_source (item, item->source));
       }
 }
 
@@ -379,7 +441,9 @@ safeguard_office_merge_carried_items (SafeguardOffice *self, GArray *copies)
   g_autoptr (GHashTable) items = g_hash_table_new_full (g_int64_hash, g_int64_equal, g_free, NULL);
   g_autoptr (GHashTable) ids = g_hash_table_new (g_int64_hash, g_int64_equal);
   g_autoptr (GHashTable) of_any_source = g_hash_table_new (g_int64_hash, g_int64_equal);
-  Later later = {items, of_any_source, ids};
+  g_autoptr (GHashTable) sources
+      = g_hash_table_new_full (g_int64_hash, g_int64_equal, g_free, NULL);
+  Later later = {items, of_any_source, ids, sources};
 
   SAFEGUARD_ARRAY_FOREACH (SafeguardTableCopy, copy, copies)
     {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Tells apart the sessions of a course that runs more than once in a day. */
-#include "safeguard-office-private.h"
+#include "safeguard-office-copies-private.h"
 
 #include <string.h>
 
@@ -81,13 +81,14 @@ name_layout (const SafeguardOfficeLine *line)
   if (*layout != NULL)
     return *layout;
 
-  g_autoptr (GString) headings = g_string_new (NULL);
+  guint64 headings = 0;
 
+  /* Addition makes the order of the columns irrelevant. */
   SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
     if (safeguard_office_mentions (slot_words, column->heading))
-      g_string_append_printf (headings, "%s\n", safeguard_office_key (self, column->heading));
+      headings += safeguard_hash_text (safeguard_office_key (self, column->heading));
 
-  return *layout = safeguard_office_print (self, "%s", headings->str);
+  return *layout = safeguard_office_print (self, "%s %" G_GUINT64_FORMAT, slot_words, headings);
 }
 
 /* Where the number of the session in a slot is kept. The numbers start at 1. */
