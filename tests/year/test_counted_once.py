@@ -151,7 +151,8 @@ class CarriedItemTest(unittest.TestCase):
 
     def test_an_open_action_that_differs_only_in_its_source_is_a_data_error(self):
         head = 'Source,' + self.HEAD
-        files = {'log.xlsx': {'14 May 2025': f'{head}Child A,{self.DRAFT}', '17 Sep 2025': f'{head}Review A,{self.DRAFT}'}}
+        tabs = {'14 May 2025': f'{head}Child A,{self.DRAFT}', '17 Sep 2025': f'{head}Review A,{self.DRAFT}'}
+        files = {'log.xlsx': tabs}
         self.assertEqual([error['sheet'] for error in sheets.errors(sheets.year(files))], ['14 May 2025'])
         self.assertEqual(sheets.errors(sheets.year(files, 'copy actions: log xlsx, 14 may 2025 = no')), [])
         files['log.xlsx']['17 Sep 2025'] = f'{head}Review A,{self.DRAFT}'.replace('Health', 'Police')
@@ -159,7 +160,8 @@ class CarriedItemTest(unittest.TestCase):
 
     def test_the_item_on_an_agenda_is_not_a_source(self):
         head = 'Agenda ref,' + self.HEAD
-        tabs = {'14 May 2025': f'{head}4a,{self.OPEN}4a,{self.DRAFT}', '17 Sep 2025': f'{head}2b,{self.DONE}2b,{self.DRAFT}'}
+        tabs = {'14 May 2025': f'{head}4a,{self.OPEN}4a,{self.DRAFT}',
+                '17 Sep 2025': f'{head}2b,{self.DONE}2b,{self.DRAFT}'}
         self.assertEqual(self.count_late(tabs), 0)
 
     def test_two_reviews_can_set_the_same_task_in_one_list(self):
