@@ -16,5 +16,6 @@
     <file alias="2027.01.06">2027.01.06.zip</file>
     <file alias="2027.01.07">2027.01.07.zip</file>
     <file alias="2027.01.08">2027.01.08.zip</file>
+    <file alias="2027.01.09">2027.01.09.zip</file>
   </gresource>
 </gresources>
