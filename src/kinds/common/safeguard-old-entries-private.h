@@ -1,0 +1,10 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Tells history that was loaded afterwards from work that was recorded as it happened. */
+#pragma once
+
+#include "safeguard-entry-order-private.h"
+
+/* Whether @event, an entry of @result, was first recorded over three months after its date, or does
+ * not say when. A rule that questions an ending leaves such an entry alone, so that loading years
+ * of closed cases does not reopen them. */
+gboolean safeguard_result_is_old_entry (SafeguardResult *result, SafeguardEvent *event);
