@@ -8,6 +8,8 @@ void safeguard_history_replace (SafeguardHistory *self, guint position, Safeguar
 /* The same, but the events from @position move up. An id still finds the first event that has it.
  */
 void safeguard_history_insert (SafeguardHistory *self, guint position, SafeguardEvent *event);
+/* Removes the event at @position from such a history. Its versions stay. */
+void safeguard_history_remove (SafeguardHistory *self, guint position);
 
 /* As safeguard_history_steal_type(), for the events that @matches accepts. (transfer full) */
 GPtrArray *safeguard_history_steal (SafeguardHistory *self, gboolean (*matches) (SafeguardEvent *));

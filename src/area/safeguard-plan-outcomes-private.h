@@ -10,3 +10,6 @@ void safeguard_plan_link_outcomes (const SafeguardPlan *plan, GPtrArray *steps);
 void safeguard_result_write_outcomes (SafeguardResult *result, SafeguardJson *json);
 /* Gives each open item its outcomes, unless that has been done. */
 void safeguard_result_add_outcomes (SafeguardResult *result);
+/* The first of the @steps that is listed under @item, or NULL. */
+SafeguardNextStep *safeguard_steps_find_for_item (const GPtrArray *steps,
+                                                  const SafeguardItemParts *item);

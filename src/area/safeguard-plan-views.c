@@ -97,10 +97,12 @@ take_step (const SafeguardPlan *plan, GPtrArray *offered, const char *act)
 static void
 offer_item (const SafeguardPlan *plan,
             const SafeguardItemParts *item,
+            const GPtrArray *own_forms,
             GPtrArray *offered,
             GPtrArray *steps)
 {
-  if (!safeguard_item_parts_is_open (item) || safeguard_next_steps_find (steps, item->act, NULL))
+  if (!safeguard_item_parts_is_open (item) || safeguard_next_steps_find (steps, item->act, NULL)
+      || safeguard_steps_find_for_item (own_forms, item) != NULL)
     return;
 
   SafeguardNextStep *step = take_step (plan, offered, item->act);
@@ -124,6 +126,21 @@ offer_advice (const SafeguardPlan *plan, GPtrArray *steps)
     safeguard_result_add_step (plan->result, steps, fields, NULL);
 }
 
+/* Takes out the forms that the kind made for one task each, which no other task can share. */
+static GPtrArray *
+take_own_forms (GPtrArray *offered)
+{
+  GPtrArray *own = g_ptr_array_new_with_free_func (g_object_unref);
+
+  for (guint i = 0; i < offered->len;)
+    if (safeguard_next_step_get_checklist_id (offered->pdata[i]) != NULL)
+      g_ptr_array_add (own, g_ptr_array_steal_index (offered, i));
+    else
+      i++;
+
+  return own;
+}
+
 GPtrArray *
 safeguard_plan_list_steps (SafeguardResult *result)
 {
@@ -134,17 +151,22 @@ safeguard_plan_list_steps (SafeguardResult *result)
   result->kind->add_steps (&result->context, result, offered);
   safeguard_actions_add_steps (result, result->actions, offered);
   safeguard_recommendations_add_steps (result, offered);
+
+  GPtrArray *own = take_own_forms (offered);
+
   /* The summary leaves out a minor task that can wait, so its step must not come first. */
   for (guint i = 0; steps->len == 0 && i < plan->ranked->len; i++)
     {
       const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->ranked->pdata[i]);
 
       if (!item->is_minor || MAX (item->urgency, item->stated_urgency) >= SAFEGUARD_URGENCY_TODAY)
-        offer_item (plan, item, offered, steps);
+        offer_item (plan, item, own, offered, steps);
     }
   for (guint i = 0; i < plan->ranked->len; i++)
-    offer_item (plan, safeguard_checklist_item_peek_parts (plan->ranked->pdata[i]), offered, steps);
+    offer_item (plan, safeguard_checklist_item_peek_parts (plan->ranked->pdata[i]), own, offered,
+                steps);
   g_ptr_array_extend_and_steal (steps, offered);
+  g_ptr_array_extend_and_steal (steps, own);
   offer_advice (plan, steps);
   safeguard_plan_link_outcomes (plan, steps);
   /* Programs written for 1.3 expect the review of a note first. The advice depends on it. */

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Notes in the command: who asks, confirming what a note suggests, and the first screen."""
+import contextlib
 import functools
 import json
 import os
@@ -241,6 +242,43 @@ class ScreenTest(CommandTest):
         self.assertEqual({name: line.endswith('(provisional)') for name, line in lines.items()},
                          {'id': False, 'words': True, 'hint': True})
         self.assertRegex(lines['hint'], '^POSSIBLE DANGER')
+
+
+class ChangedNote(CommandTest):
+    RETRACT = 'e1', '--retract', '--reason', 'Wrong pupil'
+
+    def setUp(self):
+        super().setUp()
+        self.path = str(pathlib.Path(self.folder, 'c.json'))
+        self.text('new', 'concern', self.path, '--area', 'leeds')
+        self.text('add', self.path, 'note', 'text=A pupil said her stepfather hit her.')
+        self.text('add', self.path, 'note-reviewed', 'note=e1', 'child-told=confirmed')
+
+    def open_tasks(self):
+        checklist = self.answer('show', self.path, '--checklist')['checklist']
+        return {item['id'].split('@')[0] for item in checklist if item['state'] == 'due'}
+
+    def test_the_printed_command_answers_it(self):
+        shown = ' '.join(self.text('correct', self.path, *self.RETRACT).split())
+        self.assertLessEqual({'refer', 'check-confirmation'}, self.open_tasks())
+        words = re.search(r'safeguard add FILE (.*) \(or =rejected\)', shown)[1].split()
+        self.text('add', self.path, *words)
+        self.assertEqual({'refer', 'check-confirmation'} & self.open_tasks(), {'refer'})
+
+    def test_a_terminal_asks_at_once(self):
+        controller, terminal = pty.openpty()
+        self.addCleanup(os.close, controller)
+        with subprocess.Popen([PROGRAM, 'correct', self.path, *self.RETRACT], stdin=terminal, stdout=terminal,
+                              env={**os.environ, 'TERM': 'dumb'}) as process:
+            os.close(terminal)
+            # Skip the optional questions, and choose "No".
+            os.write(controller, b'.\n2\n')
+            with contextlib.suppress(OSError):
+                while select.select([controller], [], [], 120)[0] and os.read(controller, 65536):
+                    pass
+                process.kill()
+        self.assertEqual(process.returncode, 0)
+        self.assertFalse({'refer', 'check-confirmation'} & self.open_tasks())
 
 
 if __name__ == '__main__':

@@ -215,25 +215,13 @@ is_rejected (const Note *note, const char *fact)
   return value != NULL && safeguard_note_review_says (value, SAFEGUARD_REVIEW_REJECTED);
 }
 
-static gboolean
-is_empty (SafeguardEvent *review)
-{
-  SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (review, NULL))
-    if (safeguard_note_review_says (value, SAFEGUARD_REVIEW_CONFIRMED)
-        || safeguard_note_review_says (value, SAFEGUARD_REVIEW_REJECTED)
-        || safeguard_note_review_says (value, SAFEGUARD_REVIEW_UNSURE))
-      return FALSE;
-
-  return TRUE;
-}
-
 static void
 collect_answers (Notes *self, SafeguardEvent *review)
 {
   Note *note = find_reviewed (self, review);
   const char *checksum = safeguard_event_peek_particular (review, SAFEGUARD_FIELD_NOTE_CHECKSUM);
 
-  if (is_empty (review))
+  if (safeguard_note_review_is_empty (review))
     safeguard_case_events_warn_of_empty (self->fill->result, review);
   if (note == NULL)
     return;

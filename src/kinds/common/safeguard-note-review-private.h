@@ -15,6 +15,14 @@ SafeguardFields *safeguard_note_review_describe (const SafeguardContext *context
 SafeguardFields *safeguard_note_review_describe_step (const SafeguardVocabulary *vocabulary,
                                                       SafeguardEvent *note,
                                                       const GPtrArray *facts);
+/* A table that asks whether @facts are still true, although @note has changed. (transfer full) */
+SafeguardFields *safeguard_note_review_describe_check (const SafeguardVocabulary *vocabulary,
+                                                       const char *title,
+                                                       const char *note,
+                                                       const GPtrArray *facts);
+/* The checksum that a new review of @note has. @note is NULL if it was retracted. (transfer full)
+ */
+char *safeguard_note_review_make_checksum (SafeguardEvent *note);
 gboolean safeguard_note_review_complete (const SafeguardContext *context,
                                          const SafeguardNode *given,
                                          SafeguardJson *json,
@@ -34,6 +42,13 @@ SafeguardFields *safeguard_note_event_describe (gboolean in_concern);
 const char *safeguard_hint_get_fact (SafeguardLeadsTo hint);
 /* Whether a review of @note can confirm or reject @fact. */
 gboolean safeguard_note_can_review (const SafeguardNotes *note, const char *fact);
+/* Whether the words of the note @event suggest @fact or hint at it, and do not deny it. */
+gboolean
+safeguard_note_suggests (const SafeguardContext *context, SafeguardEvent *event, const char *fact);
+/* The id of the note that @event reviews, or NULL if it is not a review. */
+const char *safeguard_note_review_get_note (SafeguardEvent *event);
+/* Whether it answers nothing. */
+gboolean safeguard_note_review_is_empty (SafeguardEvent *review);
 /* Whether the field @value of a review gives @answer about a fact. */
 gboolean safeguard_note_review_says (const SafeguardNode *value, const char *answer);
 void safeguard_note_review_warn_of_missing_note (SafeguardResult *result, SafeguardEvent *review);

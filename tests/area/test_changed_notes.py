@@ -1,0 +1,182 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""A note is retracted or corrected after a fact was confirmed from it."""
+import unittest
+
+import safeguard
+
+CHECK = 'check-confirmation@e3'
+HIT = 'A pupil said her stepfather hit her.'
+CHANGES = {'retracted': lambda record: record.retract('e2', 'Wrong pupil'),
+           'corrected': lambda record: record.correct('e2', 'Wrong text', text='She forgot her PE kit.')}
+
+
+def create(kind):
+    return safeguard.Area.open('leeds', now='2027-01-28T12:00').create(kind)
+
+
+def disclosure():
+    record = create('concern')
+    record.add('facts', at='2027-01-26', record_keeper='teacher', age=9)
+    record.add('note', at='2027-01-27', text=HIT)
+    record.add('note-reviewed', at='2027-01-27', note='e2', child_told='confirmed')
+    return record
+
+
+def answer(record, value, fact='child-told'):
+    return record.add('note-reviewed', {'note': 'e2', fact: value})
+
+
+def tasks(record):
+    stored = record.area.load(record.to_json())
+    return {item.id if item.id == CHECK else item.id.split('@')[0]
+            for item in stored.evaluate().checklist if item.state in ('due', 'overdue')}
+
+
+def check(record):
+    return next(item for item in record.evaluate().checklist if item.id == CHECK)
+
+
+class EitherChange(unittest.TestCase):
+    def changed(self, *entries):
+        for change in CHANGES.values():
+            record = disclosure()
+            for entry in entries:
+                record.add(*entry)
+            change(record)
+            yield record
+
+    def test_the_steps_stay_and_a_task_asks_today(self):
+        for record in self.changed():
+            self.assertLessEqual({'refer', CHECK}, tasks(record))
+            item = check(record)
+            self.assertEqual((item.urgency, item.act, item.subject), ('today', 'note-reviewed', 'e2'))
+            self.assertIn(CHECK, [step.checklist_id for step in record.evaluate().summary.steps])
+
+    def test_the_task_has_its_own_form(self):
+        for record in self.changed(('note', {'text': 'He has an unexplained bruise.'})):
+            forms = [step for step in record.evaluate().next_steps if step.act == 'note-reviewed']
+            own = [step for step in forms if CHECK in step.checklist_ids]
+            self.assertGreater(len(forms), 1)
+            self.assertEqual(len(own), 1)
+            self.assertEqual(own[0].checklist_id, CHECK)
+            self.assertEqual(own[0].schema['properties']['note']['default'], 'e2')
+            self.assertIn('child-told', own[0].schema['required'])
+
+    def test_no_ends_what_rested_on_it(self):
+        for record in self.changed():
+            no = answer(record, 'rejected')
+            self.assertFalse({'refer', 'tell-lead', CHECK} & tasks(record))
+            self.assertEqual((check(record).state, check(record).ended_by), ('done', no))
+            self.assertNotIn(b'Disclosure by the child', record.document('referral', 'html'))
+            record.retract(no, 'Answered for another pupil')
+            self.assertLessEqual({'refer', CHECK}, tasks(record))
+
+    def test_no_leaves_another_report(self):
+        for record in self.changed(('facts', {'child-told': 'yes'})):
+            answer(record, 'rejected')
+            self.assertEqual({'refer', CHECK} & tasks(record), {'refer'})
+
+    def test_yes_keeps_the_steps(self):
+        for record in self.changed():
+            answer(record, 'confirmed')
+            self.assertEqual({'refer', CHECK} & tasks(record), {'refer'})
+            self.assertEqual(check(record).state, 'done')
+
+    def test_yes_is_not_a_new_report(self):
+        for record in self.changed(('referral-sent', {'at': '2027-01-27'})):
+            before = tasks(record)
+            answer(record, 'confirmed')
+            self.assertEqual(tasks(record), before - {CHECK})
+
+    def test_yes_after_no_restores_it(self):
+        for record in self.changed():
+            answer(record, 'rejected')
+            answer(record, 'confirmed')
+            self.assertEqual({'refer', CHECK} & tasks(record), {'refer'})
+
+    def test_yes_stands_alone_if_the_first_review_is_retracted(self):
+        for record in self.changed():
+            answer(record, 'confirmed')
+            record.retract('e3', 'Entered twice')
+            self.assertIn('refer', tasks(record))
+
+    def test_not_sure_is_not_an_answer(self):
+        for record in self.changed():
+            answer(record, 'unsure')
+            self.assertLessEqual({'refer', CHECK}, tasks(record))
+
+    def test_an_earlier_rejection_is_not_undone(self):
+        for record in self.changed(('note-reviewed', {'note': 'e2', 'child-told': 'rejected'})):
+            self.assertNotIn('refer', tasks(record))
+            self.assertNotIn(CHECK, [item.id for item in record.evaluate().checklist])
+
+    def test_an_incident_asks_too(self):
+        for change in CHANGES.values():
+            record = create('incident')
+            record.add('authority-aware', at='2027-01-26')
+            record.add('note', at='2027-01-27', text='The baby died in hospital.')
+            record.add('note-reviewed', at='2027-01-27', note='e2', child_died='confirmed')
+            record.add('facts', at='2027-01-27', abuse_or_neglect=True, in_area=True)
+            change(record)
+            self.assertIn(CHECK, tasks(record))
+            self.assertEqual(record.evaluate().incident.notifiable, 'yes')
+            answer(record, 'rejected', 'child-died')
+            self.assertNotIn(CHECK, tasks(record))
+            self.assertNotEqual(record.evaluate().incident.notifiable, 'yes')
+
+
+class OneChange(unittest.TestCase):
+    def test_a_correction_that_still_suggests_it_asks_nothing(self):
+        record = disclosure()
+        record.correct('e2', 'More detail', text='A pupil said her stepfather hit her on Sunday.')
+        self.assertEqual({'refer', CHECK} & tasks(record), {'refer'})
+
+    def test_a_correction_that_denies_it_asks(self):
+        record = disclosure()
+        record.correct('e2', 'Misheard', text='A pupil said her stepfather has never hit her.')
+        self.assertIn(CHECK, tasks(record))
+
+    def test_not_sure_loses_nothing_at_the_next_change(self):
+        record = disclosure()
+        CHANGES['corrected'](record)
+        answer(record, 'unsure')
+        CHANGES['retracted'](record)
+        self.assertLessEqual({'refer', CHECK}, tasks(record))
+
+    def test_a_retracted_note_takes_only_answers_about_what_was_confirmed(self):
+        record = disclosure()
+        CHANGES['retracted'](record)
+        for fields in {'neglect': 'confirmed'}, {}:
+            with self.assertRaises(safeguard.Error):
+                record.add('note-reviewed', fields, note='e2')
+
+    def test_danger_stays_first_and_the_summary_still_asks(self):
+        record = create('concern')
+        record.add('facts', record_keeper='teacher', age=9)
+        record.add('note', text='The child is in immediate danger now.')
+        answer(record, 'confirmed', 'immediate-danger')
+        CHANGES['retracted'](record)
+        summary = record.evaluate().summary
+        self.assertTrue(summary.danger)
+        self.assertIn('still true', summary.to_text())
+        answer(record, 'rejected', 'immediate-danger')
+        self.assertFalse(record.evaluate().summary.danger)
+
+    def test_a_closed_record_stays_closed(self):
+        record = create('concern')
+        record.add('facts', at='2027-01-04', record_keeper='social-worker', age=9)
+        record.add('note', at='2027-01-04', text=HIT)
+        record.add('note-reviewed', at='2027-01-04', note='e2', child_told='confirmed')
+        record.add('referral-received', at='2027-01-04')
+        record.add('strategy-discussion', at='2027-01-05', enquiry=False)
+        record.add('child-seen', at='2027-01-05')
+        record.add('assessment-completed', at='2027-01-20')
+        record.add('report-decided', at='2027-01-20', covers=['e3'], outcome='no-harm', reason='Seen at home.')
+        record.add('case-closed', at='2027-01-21')
+        CHANGES['retracted'](record)
+        self.assertEqual((record.evaluate().status, check(record).state), ('closed', 'not-needed'))
+        self.assertIn('still true', ' '.join(record.evaluate().summary.notices))
+
+
+if __name__ == '__main__':
+    unittest.main()
