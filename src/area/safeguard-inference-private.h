@@ -10,6 +10,7 @@ typedef struct
   const char *field, *value; /* one field for the inferred event; or NULL */
   gboolean keeps_fields;     /* it has the entry's other fields too */
   gboolean keeps_entry;      /* the entry stays, and the inferred event follows it */
+  const char *child;         /* the id of the child that it is about; or NULL */
 } SafeguardInference;
 
 /* Puts an inferred event in place of the entry at @position, or after it, in a history that has not

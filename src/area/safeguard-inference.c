@@ -14,6 +14,8 @@ write_payload (SafeguardEvent *entry, const SafeguardInference *inference)
   safeguard_json_begin_object (json);
   if (inference->field != NULL)
     safeguard_json_add_text (json, inference->field, inference->value);
+  if (inference->child != NULL)
+    safeguard_json_add_text (json, "child", inference->child);
   if (inference->keeps_fields)
     SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (entry, NULL))
       if (g_strcmp0 (value->key, inference->field) != 0)

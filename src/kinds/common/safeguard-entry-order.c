@@ -74,9 +74,11 @@ safeguard_entry_order_find (const SafeguardEntryOrder *self,
 {
   guint number
       = GPOINTER_TO_UINT (g_hash_table_lookup (self->latest, safeguard_event_get_id (event)));
+  SafeguardEvent *source = safeguard_event_peek_source (event);
 
   g_assert (number > 0);
-  if (field == NULL)
+  /* Correcting an entry does not renew a field that was only inferred from it. */
+  if (field == NULL || (source != NULL && safeguard_event_peek_field (source, field) == NULL))
     number = self->first[number];
   while (self->previous[number] != 0
          && has_same_value (event, self->versions->pdata[self->previous[number] - 1], field))
