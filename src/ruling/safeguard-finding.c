@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-finding-private.h"
+#include "safeguard-finding-message-private.h"
 
 #include "safeguard-citation-private.h"
 #include "safeguard-finding-equal-private.h"
@@ -120,6 +120,15 @@ SafeguardFinding *
 safeguard_finding_about (const char *event, SafeguardFinding *self)
 {
   self->event = g_strdup (event);
+
+  return self;
+}
+
+SafeguardFinding *
+safeguard_finding_take_message (SafeguardFinding *self, char *message)
+{
+  g_free (self->message);
+  self->message = message;
 
   return self;
 }
