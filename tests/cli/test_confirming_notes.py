@@ -261,7 +261,7 @@ class ChangedNote(CommandTest):
     def test_the_printed_command_answers_it(self):
         shown = ' '.join(self.text('correct', self.path, *self.RETRACT).split())
         self.assertLessEqual({'refer', 'check-confirmation'}, self.open_tasks())
-        words = re.search(r'safeguard add FILE (.*) \(or =rejected\)', shown)[1].split()
+        words = re.search(r'safeguard add FILE (note-reviewed .*) \(or =rejected\)', shown)[1].split()
         self.text('add', self.path, *words)
         self.assertEqual({'refer', 'check-confirmation'} & self.open_tasks(), {'refer'})
 
