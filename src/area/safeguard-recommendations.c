@@ -23,6 +23,7 @@ typedef struct
   SafeguardEvent *answered; /* the latest response, or NULL */
   GPtrArray *agreed;        /* the events that agree its actions */
   GArray *elsewhere;        /* of SafeguardPlanAction: its actions in other records */
+  SafeguardDatedText responses;
 } Recommendation;
 
 static const char *
@@ -174,6 +175,7 @@ free_recommendation (gpointer data)
 {
   g_ptr_array_unref (((Recommendation *)data)->agreed);
   g_array_unref (((Recommendation *)data)->elsewhere);
+  safeguard_dated_text_clear (&((Recommendation *)data)->responses);
   g_free (data);
 }
 
@@ -269,7 +271,11 @@ follow_up (SafeguardResult *result, SafeguardEvent *event, GHashTable *index)
   else if (is_response && get_text (event, SAFEGUARD_FIELD_LINKED_ACTION) != NULL)
     add_linked_action (result, event, one);
   else if (is_response)
-    one->answered = event;
+    {
+      one->answered = event;
+      safeguard_dated_text_add (&one->responses, safeguard_event_get_day_number (event),
+                                get_text (event, "response"));
+    }
   else
     g_ptr_array_add (one->agreed, event);
 }
@@ -532,7 +538,7 @@ put_row (SafeguardListing *table, const Recommendation *one, const SafeguardPlan
   safeguard_listing_put_text (table, get_text (one->received, REFERENCE));
   safeguard_listing_put_text (table, get_text (one->received, "what"));
   safeguard_listing_put_text (table, get_text (one->received, "source"));
-  safeguard_listing_put_text (table, get_text (one->answered, "response"));
+  safeguard_listing_put_text (table, safeguard_dated_text_get (&one->responses));
   safeguard_listing_put_text (table, action != NULL ? action->reference : NULL);
   safeguard_listing_put_text (table, status);
   safeguard_listing_put_text (table, action != NULL ? action->what : NULL);

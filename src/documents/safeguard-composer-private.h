@@ -67,6 +67,8 @@ const char *safeguard_composer_or (SafeguardComposer *self, const char *value, c
 const char *safeguard_composer_take (SafeguardComposer *self, char *text);
 /* @text with a capital letter at the start. NULL stays NULL. */
 const char *safeguard_composer_capitalise (SafeguardComposer *self, const char *text);
+/* "Child seen" for "child-seen". */
+const char *safeguard_composer_spell_id (SafeguardComposer *self, const char *id);
 /* "7 October 2019", or NULL if @day is 0. */
 const char *safeguard_composer_date (SafeguardComposer *self, SafeguardDayNumber day);
 /* The date that was entered for @event, or 0 if @event is NULL. The rules count some reports from
@@ -87,3 +89,5 @@ void safeguard_composer_add_field (SafeguardComposer *self, const char *id, cons
 SafeguardListing *safeguard_composer_new_table (SafeguardComposer *self,
                                                 const char *id,
                                                 const SafeguardListingColumn *columns);
+/* Gives @table to the paper, and returns whether it has any rows. */
+gboolean safeguard_composer_take_table (SafeguardComposer *self, SafeguardListing *table);

@@ -152,6 +152,13 @@ safeguard_composer_capitalise (SafeguardComposer *self, const char *text)
 }
 
 const char *
+safeguard_composer_spell_id (SafeguardComposer *self, const char *id)
+{
+  return safeguard_composer_capitalise (
+      self, safeguard_composer_take (self, g_strdelimit (g_strdup (id), "-", ' ')));
+}
+
+const char *
 safeguard_composer_date (SafeguardComposer *self, SafeguardDayNumber day)
 {
   guint year, month, day_of_month;
@@ -219,4 +226,14 @@ safeguard_composer_new_table (SafeguardComposer *self,
 
   return safeguard_listing_new (id, safeguard_composer_text (self, id),
                                 &g_array_index (worded, SafeguardListingColumn, 0));
+}
+
+gboolean
+safeguard_composer_take_table (SafeguardComposer *self, SafeguardListing *table)
+{
+  gboolean has_rows = safeguard_listing_get_n_rows (table) > 0;
+
+  safeguard_paper_take_table (self->paper, table);
+
+  return has_rows;
 }

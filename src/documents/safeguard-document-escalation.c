@@ -2,6 +2,7 @@
 /* The written challenge for the current stage of a dispute, with the history so far. */
 #include "safeguard-composer-private.h"
 
+#include "safeguard-accounts-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-dispute-progress-private.h"
 #include "safeguard-citation-unconfirmed-private.h"
@@ -182,6 +183,24 @@ find_challenge (const SafeguardDisputeStage *stage)
   return NULL;
 }
 
+/* Every outcome that was asked for at @stage, or NULL. */
+static const char *
+join_wanted (SafeguardComposer *self, const SafeguardDisputeStage *stage)
+{
+  g_autoptr (SafeguardAccounts) accounts = safeguard_accounts_new (self);
+
+  for (guint i = 0; i < stage->wanted->len; i++)
+    {
+      const SafeguardDisputeEntry *entry = &g_array_index (stage->wanted, SafeguardDisputeEntry, i);
+      const char *side = is_from_other_side (stage, entry) ? entry->by : NULL;
+
+      safeguard_accounts_add (accounts, entry->day, safeguard_composer_capitalise (self, side),
+                              entry->text);
+    }
+
+  return safeguard_accounts_join (accounts);
+}
+
 /* People seldom type their challenge or request again when they escalate. A dispute that is raised
  * again starts with neither. */
 static void
@@ -196,7 +215,7 @@ add_challenge (SafeguardComposer *self,
       const SafeguardDisputeStage *one = &g_array_index (log->stages, SafeguardDisputeStage, i);
 
       challenge = challenge != NULL ? challenge : find_challenge (one);
-      wanted = wanted != NULL ? wanted : one->wanted;
+      wanted = wanted != NULL ? wanted : join_wanted (self, one);
       if (one->is_raised_again)
         break;
     }
@@ -351,8 +370,8 @@ add_earlier_stage (SafeguardComposer *self, const SafeguardDisputeStage *stage)
                                safeguard_composer_date (self, stage->began), "end",
                                safeguard_composer_date (self, stage->ended), (char *)NULL));
   add_entries (self, "challenge-label", stage->challenges);
-  if (stage->wanted != NULL)
-    safeguard_composer_add_field (self, "wanted-label", stage->wanted);
+  if (stage->wanted->len > 0)
+    safeguard_composer_add_field (self, "wanted-label", join_wanted (self, stage));
   add_entries (self, "response-label", stage->responses);
   if (stage->responses->len == 0)
     safeguard_composer_add_field (self, "response-label",

@@ -2,7 +2,9 @@
 /* The documents whose headings and fields a pack chooses. */
 #include "safeguard-record-sections-private.h"
 
+#include "safeguard-accounts-private.h"
 #include "safeguard-layouts-private.h"
+#include "safeguard-listing-table-private.h"
 #include "safeguard-name-key-private.h"
 #include "safeguard-policy-layouts-private.h"
 #include "safeguard-policy-private.h"
@@ -42,16 +44,87 @@ list_fields (const SafeguardNode *section)
 typedef struct
 {
   const char *label; /* NULL if the record cannot have the field */
-  char *text;        /* NULL if it is not recorded */
+  GArray *given;     /* of Given, in date order. It is empty if nothing is recorded */
 } Value;
 
-/* From the latest event that gives it. */
+typedef struct
+{
+  SafeguardDayNumber day;
+  char *text;
+} Given;
+
+static void
+clear_given (gpointer given)
+{
+  g_free (((Given *)given)->text);
+}
+
 static Value
-find_latest (SafeguardResult *result, const char *field)
+new_value (void)
+{
+  Value value = {NULL, g_array_new (FALSE, FALSE, sizeof (Given))};
+
+  g_array_set_clear_func (value.given, clear_given);
+
+  return value;
+}
+
+/* Takes @text. */
+static void
+add_given (Value *value, SafeguardDayNumber day, char *text)
+{
+  if (text != NULL && *text != '\0')
+    g_array_append_vals (value->given, &(Given){day, text}, 1);
+  else
+    g_free (text);
+}
+
+static int
+compare_days (gconstpointer one, gconstpointer other)
+{
+  SafeguardDayNumber first = ((const Given *)one)->day, second = ((const Given *)other)->day;
+
+  return (first > second) - (first < second);
+}
+
+static gboolean
+is_text (SafeguardResult *result, const char *field)
 {
   const SafeguardTypedEntries *entries;
-  SafeguardDayNumber latest = 0;
-  Value value = {NULL, NULL};
+
+  for (guint i = 0; (entries = safeguard_typed_entries_get (result, i)) != NULL; i++)
+    for (guint j = 0; j < entries->type->n_fields; j++)
+      if (g_str_equal (entries->type->fields[j].id, field)
+          && entries->type->fields[j].type == SAFEGUARD_TYPED_TEXT)
+        return TRUE;
+
+  return FALSE;
+}
+
+/* A process does not count a step that is entered again, but its words still belong here. */
+static void
+add_every_text (Value *value,
+                SafeguardResult *result,
+                const SafeguardTypedEvent *type,
+                const char *field)
+{
+  for (guint i = 0; i < result->entries->len; i++)
+    {
+      SafeguardEvent *event = result->entries->pdata[i];
+      SafeguardDayNumber day = safeguard_event_get_day_number (event);
+
+      if (safeguard_event_is_of_type (event, type->adds_to != NULL ? type->adds_to : type->id)
+          && day <= result->context.at.day)
+        add_given (value, day, g_strdup (safeguard_event_peek_particular (event, field)));
+    }
+}
+
+/* Later text adds to earlier text. A date, number or choice has only its latest value. */
+static Value
+find_in_events (SafeguardResult *result, const char *field)
+{
+  const SafeguardTypedEntries *entries;
+  Value value = new_value ();
 
   for (guint i = 0; (entries = safeguard_typed_entries_get (result, i)) != NULL; i++)
     for (guint j = 0; j < entries->type->n_fields; j++)
@@ -59,24 +132,21 @@ find_latest (SafeguardResult *result, const char *field)
         if (!g_str_equal (entries->type->fields[j].id, field))
           continue;
         value.label = entries->type->fields[j].name;
+        if (entries->type->fields[j].type == SAFEGUARD_TYPED_TEXT)
+          add_every_text (&value, result, entries->type, field);
         for (guint row = 0; row < entries->events->len; row++)
-          {
-            SafeguardDayNumber day = safeguard_event_peek_moment (entries->events->pdata[row])->day;
-            g_autofree char *text = safeguard_listing_say_cell (entries->table, row, j + 1);
-
-            if (*text == '\0' || day < latest)
-              continue;
-            latest = day;
-            g_free (value.text);
-            value.text = g_steal_pointer (&text);
-          }
+          add_given (&value, safeguard_event_get_day_number (entries->events->pdata[row]),
+                     safeguard_listing_say_cell (entries->table, row, j + 1));
       }
+  g_array_sort (value.given, compare_days);
+  if (!is_text (result, field) && value.given->len > 1)
+    g_array_remove_range (value.given, 0, value.given->len - 1);
 
   return value;
 }
 
 /* With `for-each`, every value is from the last row for @subject, so that an old report cannot fill
- * the gaps in a new one. */
+ * the gaps in a new one. Text is also taken from the other rows of the same date. */
 static Value
 find_value (const SafeguardNode *layout,
             SafeguardResult *result,
@@ -86,27 +156,55 @@ find_value (const SafeguardNode *layout,
   const char *each = safeguard_node_say (layout, "for-each");
 
   if (each == NULL)
-    return find_latest (result, field);
+    return find_in_events (result, field);
 
   SafeguardTable *table = find_table (result, layout, "needs");
   int key = find_column (table, each), column = find_column (table, field);
+  Value value = new_value ();
 
   if (key < 0 || column < 0)
-    return (Value){NULL, NULL};
+    return value;
+  value.label = safeguard_table_get_column_heading (table, (guint)column);
 
-  Value value = {safeguard_table_get_column_heading (table, (guint)column), NULL};
+  const SafeguardListing *listing = safeguard_table_peek_listing (table);
+  int at = is_text (result, field) ? find_column (table, "at") : -1;
+  SafeguardDayNumber last = 0;
 
-  for (guint row = safeguard_table_get_n_rows (table); value.text == NULL && row-- > 0;)
-    if (safeguard_name_matches (safeguard_table_get_text (table, row, (guint)key), subject,
-                                SAFEGUARD_NAME_OF_AGENCY))
-      value.text = safeguard_table_format_cell (table, row, (guint)column);
-  if (g_strcmp0 (value.text, "") == 0)
-    g_clear_pointer (&value.text, g_free);
+  for (guint row = 0; row < safeguard_table_get_n_rows (table); row++)
+    {
+      if (!safeguard_name_matches (safeguard_table_get_text (table, row, (guint)key), subject,
+                                   SAFEGUARD_NAME_OF_AGENCY))
+        continue;
+
+      SafeguardDayNumber day
+          = at >= 0
+                ? (SafeguardDayNumber)safeguard_listing_read_cell (listing, row, (guint)at).number
+                : 0;
+
+      if (day == 0 || day != last)
+        g_array_set_size (value.given, 0);
+      last = day;
+      add_given (&value, day, safeguard_table_format_cell (table, row, (guint)column));
+    }
 
   return value;
 }
 
 /* --- writing */
+
+/* Takes @given. Returns NULL if it is empty. */
+static const char *
+join_given (SafeguardComposer *self, GArray *given)
+{
+  g_autoptr (GArray) all = given;
+  g_autoptr (SafeguardAccounts) accounts = safeguard_accounts_new (self);
+
+  for (guint i = 0; i < all->len; i++)
+    safeguard_accounts_add (accounts, g_array_index (all, Given, i).day, NULL,
+                            g_array_index (all, Given, i).text);
+
+  return safeguard_accounts_join (accounts);
+}
 
 static gboolean
 add_fields (SafeguardComposer *self, const char *const *fields)
@@ -116,7 +214,7 @@ add_fields (SafeguardComposer *self, const char *const *fields)
   for (guint i = 0; fields[i] != NULL; i++)
     {
       Value value = find_value (self->layout, self->result, self->to, fields[i]);
-      const char *text = safeguard_composer_take (self, value.text);
+      const char *text = join_given (self, value.given);
 
       /* The heading is the label of a single field. */
       if (fields[1] == NULL)
@@ -294,7 +392,7 @@ is_known (const SafeguardNode *layout,
 
   Value value = find_value (layout, result, NULL, field);
 
-  g_free (value.text);
+  g_array_unref (value.given);
 
   return value.label != NULL;
 }

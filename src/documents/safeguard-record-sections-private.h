@@ -16,6 +16,10 @@ gboolean safeguard_record_sections_add_table (SafeguardComposer *self,
                                               SafeguardTable *table,
                                               const char *const *columns);
 
+/* Adds a heading and a table of the corrections, withdrawals and erasures, if there are any. It
+ * never gives the words that they removed. */
+void safeguard_record_sections_add_amendments (SafeguardComposer *self);
+
 /* --- the documents under `record-documents` */
 
 /* Adds a SafeguardDocumentType to @out for each that @result offers. */

@@ -73,6 +73,8 @@ typedef struct
 const SafeguardStepEntry *safeguard_step_find (const char *word);
 /* Whether a journey accepts @type, although it is not a step or a timescale's event. */
 gboolean safeguard_journey_accepts_by_id (const char *type);
+/* Whether an event of @type brings information about a child, and is not part of the work. */
+gboolean safeguard_journey_is_report (const char *type);
 /* Turns informal words into a step's name, such as "strat held today" into "strategy".
  * (transfer full) */
 char *safeguard_step_reword (const char *said);

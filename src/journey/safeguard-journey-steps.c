@@ -92,6 +92,13 @@ safeguard_journey_accepts_by_id (const char *type)
   return safeguard_node_list_has (get_section ("only-by-id"), type);
 }
 
+gboolean
+safeguard_journey_is_report (const char *type)
+{
+  return safeguard_step_is_harm (safeguard_step_find_id (type))
+         || safeguard_node_list_has (get_section ("reports"), type);
+}
+
 static gpointer
 read_events (gpointer unused)
 {

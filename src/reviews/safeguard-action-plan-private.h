@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "safeguard-dated-text-private.h"
 #include "safeguard-reviews-private.h"
 
 /* Agreed actions. A review follows each until it is signed off, and other records until it is
@@ -37,6 +38,9 @@ typedef struct
   SafeguardPlanStatus status;
   gboolean is_returned; /* it is open because moderation asked for more work */
   SafeguardDayNumber agreed, first_due, due, completed, moderated, signed_off, dropped;
+
+  /*< private >*/
+  SafeguardDatedText all_evidence;
 } SafeguardPlanAction;
 
 typedef struct _SafeguardActionPlan

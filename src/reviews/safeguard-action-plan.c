@@ -261,7 +261,9 @@ safeguard_action_plan_apply (SafeguardActionPlan *self, SafeguardEvent *event, G
   if (g_str_equal (type, SAFEGUARD_PLAN_EVENT_COMPLETED))
     {
       advance (self, action, SAFEGUARD_PLAN_COMPLETED, day);
-      read_text (self, event, "evidence", &action->evidence);
+      safeguard_dated_text_add (&action->all_evidence, day,
+                                safeguard_event_peek_particular (event, "evidence"));
+      action->evidence = safeguard_dated_text_get (&action->all_evidence);
     }
   else if (g_str_equal (type, SAFEGUARD_PLAN_EVENT_SIGNED_OFF))
     advance (self, action, SAFEGUARD_PLAN_SIGNED_OFF, day);
@@ -305,6 +307,13 @@ safeguard_action_plan_start_clocks (SafeguardActionPlan *self, const SafeguardMo
 
 /* --- the plan */
 
+static void
+free_action (gpointer action)
+{
+  safeguard_dated_text_clear (&((SafeguardPlanAction *)action)->all_evidence);
+  g_free (action);
+}
+
 SafeguardActionPlan *
 safeguard_action_plan_new (SafeguardProcedure *procedure,
                            const SafeguardActors *actors,
@@ -315,7 +324,7 @@ safeguard_action_plan_new (SafeguardProcedure *procedure,
   self->procedure = procedure != NULL ? safeguard_procedure_ref (procedure) : NULL;
   self->actors = actors;
   self->timescales = timescales;
-  self->actions = g_ptr_array_new_with_free_func (g_free);
+  self->actions = g_ptr_array_new_with_free_func (free_action);
   self->clocks = g_ptr_array_new_with_free_func (g_object_unref);
   self->by_reference
       = g_hash_table_new (safeguard_action_reference_hash, safeguard_action_reference_equal);

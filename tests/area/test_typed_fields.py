@@ -143,7 +143,7 @@ class FieldTest(unittest.TestCase):
         record.add('early-help-planned', at='2026-11-09', goals='Joining a club', review_on='2026-12-10')
         self.assertEqual(to_do(record), [('early-help-reviewed', date(2026, 12, 10))])
         page = record.document('early-help-plan', 'html')
-        self.assertEqual((b'Joining a club' in page, b'Enough sleep' in page), (True, False))
+        self.assertRegex(page, b'(?s)5 October 2026: Enough sleep.*9 November 2026: Joining a club')
 
         channel = process('channel')
         for support in 'Mentoring', 'Counselling':

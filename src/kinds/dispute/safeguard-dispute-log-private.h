@@ -47,8 +47,7 @@ typedef struct
   const char *respondents;   /* the names of the other agencies; or NULL */
   GPtrArray *others;         /* the same, as a list */
   const char *challenge_act; /* the type of the event that made the challenge; or NULL */
-  const char *wanted;
-  GArray *challenges, *responses, *outcomes; /* of SafeguardDisputeEntry */
+  GArray *challenges, *wanted, *responses, *outcomes; /* of SafeguardDisputeEntry */
   SafeguardDayNumber acknowledged;
   SafeguardEvent *first_reply; /* from any agency but the challenger; or NULL */
   gboolean has_reply;          /* to what the challenger last said */

@@ -375,6 +375,7 @@ clear_stage (gpointer data)
   SafeguardDisputeStage *stage = data;
 
   g_array_unref (stage->challenges);
+  g_array_unref (stage->wanted);
   g_array_unref (stage->responses);
   g_array_unref (stage->outcomes);
   g_ptr_array_unref (stage->awaited);
@@ -429,6 +430,7 @@ begin_stage (Reader *self,
       .is_reopening = last != NULL && last->ending != NULL,
       .is_reopened = last != NULL && role == SAFEGUARD_ACT_REOPENS,
       .challenges = g_array_new (FALSE, FALSE, sizeof (SafeguardDisputeEntry)),
+      .wanted = g_array_new (FALSE, FALSE, sizeof (SafeguardDisputeEntry)),
       .responses = g_array_new (FALSE, FALSE, sizeof (SafeguardDisputeEntry)),
       .outcomes = g_array_new (FALSE, FALSE, sizeof (SafeguardDisputeEntry)),
       .awaited = g_ptr_array_new (),
@@ -552,8 +554,7 @@ read_challenge (Reader *self,
                 SafeguardEvent *event,
                 const SafeguardActRule *act)
 {
-  const char *party = find_side (self, event), *wanted = get_text (event, SAFEGUARD_FIELD_WANTED);
-
+  const char *party = find_side (self, event);
   gboolean starts_dispute
       = act->role == SAFEGUARD_ACT_BEGINS && (self->n_raised == 1 || stage->began_by == event);
 
@@ -564,8 +565,8 @@ read_challenge (Reader *self,
   add_entry (self, stage->challenges, event, SAFEGUARD_FIELD_CHALLENGE);
   if (stage->challenge_act == NULL)
     stage->challenge_act = act->id;
-  if (wanted != NULL)
-    stage->wanted = wanted;
+  if (get_text (event, SAFEGUARD_FIELD_WANTED) != NULL)
+    add_entry (self, stage->wanted, event, SAFEGUARD_FIELD_WANTED);
 }
 
 /* Whether @side was entered as two organisations, and @event is from at most one of them. */
@@ -677,6 +678,10 @@ read_event (Reader *self, SafeguardEvent *event)
 
   SafeguardDisputeStage *stage = get_last (log);
 
+  /* A second closure changes nothing, but its words add to the outcome. */
+  if (stage != NULL && stage->ending != NULL && closes
+      && get_text (event, SAFEGUARD_FIELD_OUTCOME) != NULL)
+    add_entry (self, stage->outcomes, event, SAFEGUARD_FIELD_OUTCOME);
   if (stage == NULL || stage->ending != NULL)
     return;
   if (act->role == SAFEGUARD_ACT_BEGINS && find_actor (self, event) != NULL)

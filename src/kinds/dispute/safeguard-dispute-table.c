@@ -39,7 +39,7 @@ put_stage (SafeguardListing *table,
   safeguard_listing_put_day (table, stage->began);
   safeguard_listing_put_text (table, stage->challenger);
   put_entries (table, stage->challenges);
-  safeguard_listing_put_text (table, stage->wanted);
+  put_entries (table, stage->wanted);
   safeguard_listing_put_day (table, stage->acknowledged);
   safeguard_listing_put_day (
       table, responses->len > 0 ? g_array_index (responses, SafeguardDisputeEntry, 0).day : 0);

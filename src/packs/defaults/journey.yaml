@@ -227,6 +227,10 @@ refusals:
 # These are accepted only by their ids, as a timescale's events are. In a note, "not returned to school" must stay a possible sign of harm.
 only-by-id: [returned-to-school]
 
+# Besides the signs of harm, these bring information that may have come from anyone. A referral does not name its source.
+reports: [contact-received, referral-received, information-received, significant-harm-suspected, first-day-absent, absence-reported,
+          private-fostering-notified, risk-to-unborn-child-known, young-carer-known]
+
 # `needs` is the kind of data without which nobody can tell whether the timescale was met.
 timescales:
   referral-decision: {needs: decisions}

@@ -1,22 +1,30 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Reads each entry back from the documents. Each check yields its name, a field and whether it holds."""
 import collections
+import re
 
 from entries import list_varied, try_add
 from filling import list_choices
-from printed import list_history, read
+from printed import list_history, list_rows, read
 from safeguard import Error
 from setting import OPEN
 from sweep import BESIDE, SHARED
 
 MAX_TRIES = 25
 MARK = 'Marked words'
+CHANGES = re.compile(r'Corrections and withdrawals\n(.* [|] \n)+|(; )?Corrected on \d+ \w+ \d+')
+
+
+def read_entries(record, info, day):
+    """Leaves out the full record's account of changes. Every other document must show no trace of them."""
+    page = read(record, info.name, day, info.to)
+    return CHANGES.sub('', page) if info.name == 'record' else page
 
 
 def read_all(record, day):
     """A correction can change the order of an entry's fields, so each line is a bag of words."""
     return {(info.name, info.to): [sorted(line.replace(';', ' ').split())
-                                   for line in read(record, info.name, day, info.to).split('\n')]
+                                   for line in read_entries(record, info, day).split('\n')]
             for info in record.evaluate(day).documents}
 
 
@@ -25,13 +33,15 @@ def count_rows(record, day, title):
 
 
 def check_entry(situation, form, event):
-    """The full record names the entry as its form does, and a retraction leaves no trace in any document."""
+    """The full record names the entry as its form does, and its own row is the only trace of a retraction."""
     day = situation.day
     record, entry = try_add(situation, form, event, {})
     if event != 'note':
         before, after = (count_rows(one, day, form['title']) for one in (situation.record, record))
         yield 'history', '', after == before + 1
     record.retract(entry, 'A mistake')
+    changes = list_rows(read(record, 'record', day), 'Corrections and withdrawals')
+    yield 'trail', '', changes[-1][2:] == ['Withdrawn', 'A mistake']
     yield 'undo', '', read_all(record, day) == read_all(situation.record, day)
 
 
