@@ -32,6 +32,9 @@ print_rest (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   safeguard_cli_print_rows (result, "trace", NULL, page);
 }
 
+/* The count of the lines that were cut, and the area's rules. */
+#define FOOTER_LINES 2
+
 static void
 print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
@@ -39,16 +42,20 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   if (command->explain || safeguard_page_count_lines (page, 0) <= safeguard_page_get_height (page))
     return;
 
-  guint n_questions
-      = safeguard_json_length (safeguard_json_object (answer, "summary"), "questions");
-
   /* A death can have so many steps that there is no room for blank lines, or for every question.
    * The steps and a note's suggestions are never cut. */
   g_string_replace (page->text, "\n\n", "\n", 0);
-  if (!json_object_has_member (answer, "suggested")
-      && (safeguard_page_is_on_short_terminal (page)
-          || safeguard_page_count_lines (page, 0) <= SAFEGUARD_FIRST_SCREEN + n_questions))
+  if (json_object_has_member (answer, "suggested"))
+    return;
+  if (safeguard_page_is_on_short_terminal (page)
+      || page->n_advice_lines + FOOTER_LINES > SAFEGUARD_FIRST_SCREEN)
     safeguard_page_cut (page, 0);
+  else if (safeguard_page_count_lines (page, 0) > SAFEGUARD_FIRST_SCREEN)
+    {
+      /* The questions go, but not the line that says which rules were used. */
+      safeguard_page_cut (page, 1);
+      safeguard_cli_print_policy (answer, page);
+    }
 }
 
 static int

@@ -54,6 +54,7 @@ safeguard_summary_reword_outside_england (SafeguardSummaryParts *self,
   if (!self->danger)
     {
       self->conditional = FALSE;
+      self->layout.headline_has_step = self->layout.headline_has_time = FALSE;
       safeguard_summary_set_headline (self, headline, headline);
       safeguard_summary_add_safety_notice (self, safeguard_phrase ("outside-danger"));
     }

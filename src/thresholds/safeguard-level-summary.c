@@ -12,6 +12,7 @@
 #include "safeguard-own-steps-private.h"
 #include "safeguard-report-answer-private.h"
 #include "safeguard-phrase-private.h"
+#include "safeguard-safety-notice-private.h"
 #include "safeguard-summary-notices-private.h"
 #include "safeguard-whom-to-ring-private.h"
 #include "safeguard-level-death-private.h"
@@ -661,6 +662,17 @@ summarise_duty (SafeguardLevelRuling *self,
   add_steps (self, contact, own, out);
 }
 
+/* With no duty yet, the headline has just asked about danger. */
+static void
+remind_of_danger (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
+{
+  if (self->duty == NULL && self->not_understood[0] == NULL
+      && !safeguard_level_ruling_is_safe (self))
+    safeguard_summary_add_safety_notice (out, "Call 999 if a child is in danger right now.");
+  else
+    safeguard_summary_add_danger_reminder (out);
+}
+
 static void
 summarise (SafeguardLevelRuling *confirmed, SafeguardSummaryParts *out)
 {
@@ -672,7 +684,7 @@ summarise (SafeguardLevelRuling *confirmed, SafeguardSummaryParts *out)
   out->audience = safeguard_level_ruling_get_audience (self);
   set_headline (self, out);
   if (self->harm.danger == SAFEGUARD_ANSWER_UNDETERMINED && !self->has_moved_on)
-    safeguard_summary_add_safety_notice (out, safeguard_phrase ("summary-danger"));
+    remind_of_danger (self, out);
   if (only_records)
     safeguard_summary_advise_record (out, self->thresholds->layers, contact,
                                      safeguard_level_ruling_is_unclear (self),

@@ -41,7 +41,7 @@ class NextCommand(CommandTest):
 
     def test_a_new_record_says_how_to_record_its_first_task(self):
         shown = self.text('new', 'incident', 'r.json', '--area', 'leeds')
-        number = re.search(r'^  do +\[(\d+)\]', shown, re.M)[1]
+        number = re.search(r'^  (?:do|task) +\[(\d+)\]', shown, re.M)[1]
         self.assertIn(f"[{number}], use 'safeguard add FILE {number}'", shown.splitlines()[-1])
         self.text('add', 'r.json', number)
         self.assertEqual([event['type'] for event in self.events()], ['authority-aware'])

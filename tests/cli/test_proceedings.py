@@ -184,7 +184,7 @@ class ProceedingsTest(CommandTest):
                   {'type': 'rapid-review-completed', 'at': '2026-12-16'}]
         not_met = [events[0], {'type': 'criteria-not-met', 'at': '2026-12-02'}]
         for policy in ('hull', 'stockport', 'cheshire-west-and-chester'):
-            for happened, left in ((events, ' do send the rapid review to the national panel'),
+            for happened, left in ((events, '^send the rapid review to the national panel'),
                                    (not_met, '^no notification or rapid review is required')):
                 shown = self.show('review', {'id': 'r', 'events': happened}, '--at', '2026-12-18',
                                   policy=policy)

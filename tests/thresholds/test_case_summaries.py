@@ -4,14 +4,18 @@ import json
 import pathlib
 import re
 import statistics
+import textwrap
 import unittest
 from datetime import date, timedelta
 
 import safeguard
 from test_case_duties import Case, assessed, on_plan
 
-OLD_SOURCE = re.compile(r'(sources +)?(The local [^.]*more than (a year ago|five years old)[^.]*\.'
-                        r"|On this date, libsafeguard's rules are [^.]*\.[^.]*\.)")
+
+def count_rows(summary):
+    """On a terminal of 80 columns, where the command gives a label 10 of them."""
+    lines = (re.sub(r'^(  \S+) +', lambda label: f'{label[1]:9} ', line) for line in str(summary).splitlines())
+    return sum(len(textwrap.wrap(line, 80, subsequent_indent=' ' * 10 * line.startswith(' '))) or 1 for line in lines)
 
 
 def ordinary_results(delay):
@@ -27,18 +31,18 @@ def ordinary_results(delay):
 
 
 class Length(unittest.TestCase):
-    delay, usual_words = timedelta(), 90
+    delay = timedelta()
 
     @classmethod
     def setUpClass(cls):
         cls.results = list(ordinary_results(cls.delay))
 
-    def test_ordinary_cases_are_quick_to_read(self):
-        words = [len(OLD_SOURCE.sub('', str(result.summary)).split())
-                 for result in self.results if not result.summary.danger]
-        print(f'{len(words)} summaries: median {statistics.median(words)} words, longest {max(words)}')
-        self.assertLessEqual(statistics.median(words), self.usual_words)
-        self.assertLessEqual(max(words), 160)
+    def test_ordinary_cases_fit_on_a_screen_of_24_rows(self):
+        rows = [count_rows(result.summary) for result in self.results if not result.summary.danger]
+        print(f'{len(rows)} summaries: median {statistics.median(rows)} rows, {sum(n > 24 for n in rows)} over 24')
+        self.assertLessEqual(statistics.median(rows), 16)
+        # A few have so many steps that the command has to say "Scroll up".
+        self.assertLessEqual(sum(n > 24 for n in rows), len(rows) // 20)
 
     def test_urgent_tasks_notices_and_warnings_are_printed(self):
         self.assertGreater(len(self.results), 200)
@@ -46,14 +50,11 @@ class Length(unittest.TestCase):
             summary = result.summary
             items = {item.id: item for item in result.checklist}
             urgent = [step for step in summary.steps if items[step.checklist_id].urgency in ('now', 'today')]
-            # A strategy discussion decides on every report.
-            if any(items[step.checklist_id].act == 'strategy-discussion' for step in urgent):
-                urgent = [step for step in urgent if not step.checklist_id.startswith('decide-')]
             warnings = [summary.family] if summary.tell_family in ('not-first', 'victim-only') else []
             # The step that rules out harm also says to tell children's social care.
             is_repeated = any(name.startswith('rule-out-harm') for name in items)
             notices = [text for text in summary.other_notices if not (is_repeated and 'Still worried' in text)]
-            for text in (*(step.act for step in urgent), *summary.safety_notices, *notices, *warnings):
+            for text in (*(step.act.rstrip('.') for step in urgent), *summary.safety_notices, *notices, *warnings):
                 self.assertIn(text, str(summary))
 
     def test_json_names_what_is_left_out(self):
@@ -65,8 +66,7 @@ class Length(unittest.TestCase):
             for member in 'rule', 'family', 'caveat':
                 if summary[member]:
                     self.assertEqual(summary[member] not in str(result.summary), member in paths)
-            printed = [n for n, step in enumerate(summary['steps'])
-                       if not step.get('hidden') and f'steps/{n}' not in paths]
+            printed = [step for step in summary['steps'] if not step.get('hidden')]
             self.assertEqual(str(result.summary).count('\n  then '), len(printed[1:]))
         self.assertGreater(n_paths, 0)
 
@@ -74,7 +74,6 @@ class Length(unittest.TestCase):
 class LengthYearsAhead(Length):
     """The same cases from 2028 onwards, when every local source is over a year old."""
     delay = timedelta(weeks=4 * 52)
-    usual_words = 95  # By then, an enquiry also has a notice about the multi-agency child protection team.
 
     def test_the_sources_are_old(self):
         self.assertTrue(any('a year ago' in (result.summary.caveat or '') for result in self.results))

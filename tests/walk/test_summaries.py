@@ -201,7 +201,7 @@ class Summaries(unittest.TestCase):
     def test_an_overdue_action_is_one_of_five_steps_and_follows_urgent_work(self):
         history = make('concern', yes('harms-others'), 'taken-into-police-protection', ACTION, DISCUSSION)
         ids = [step.checklist_id for step in history.later(8).result.summary.shown_steps]
-        self.assertEqual(ids[4:], ['action-completed/A1'], ids)
+        self.assertEqual(ids[4:], ['action-completed/A1', 'initial-conference'], ids)
 
     def test_the_response_follows_the_case_whenever_a_step_was_ticked(self):
         for later in ('assessment-completed', DISCUSSION):

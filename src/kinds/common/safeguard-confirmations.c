@@ -280,7 +280,6 @@ add_item (SafeguardPlan *plan, const Check *check)
                               .urgency = SAFEGUARD_URGENCY_TODAY,
                               .stated_urgency = SAFEGUARD_URGENCY_TODAY,
                               .anywhere = TRUE,
-                              .is_key = TRUE,
                               .is_own_advice = TRUE};
 
   if (check->open->len == 0)

@@ -156,12 +156,12 @@ def page_of(ruling: Any) -> str:
     summary = ruling.summary
     # A summary pickled by 1.2 has neither.
     row_names, rule = getattr(summary, 'row_names', ()), getattr(summary, 'rule', None)
-    rows = json.loads(ruling.to_json()).get('summary', {}).get('rows', ())
-    hidden = {row['name'] for row in rows if row.get('hidden')}
+    written = json.loads(ruling.to_json()).get('summary', {})
+    hidden = {row['name'] for row in written.get('rows', ()) if row.get('hidden')}
     row_names = [name for name in row_names if name not in hidden]
     # A summary pickled by 1.3 does not group its notices or steps.
     steps, caveat = getattr(summary, 'shown_steps', summary.steps), getattr(summary, 'caveat', None)
-    n_hidden = len(summary.steps) - len(steps)
+    n_hidden = len(summary.steps) - len(steps) + written.get('other_tasks', 0)
     asked = [question.ask for question in summary.questions if question.ask]
     parts = [_picture(ruling), f'<p><strong>{_line(summary.headline)}</strong></p>',
              _list(getattr(summary, 'safety_notices', summary.notices)), _steps(steps),
