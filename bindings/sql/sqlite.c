@@ -149,8 +149,6 @@ answer_verb (sqlite3_context *context,
   json_builder_add_int_value (builder, 1);
   json_builder_set_member_name (builder, "verb");
   json_builder_add_string_value (builder, verb);
-  json_builder_set_member_name (builder, "lapsed");
-  json_builder_add_boolean_value (builder, TRUE);
   for (guint i = 0; keys[i] != NULL; i++)
     {
       json_builder_set_member_name (builder, keys[i]);
@@ -238,7 +236,7 @@ sqlite3_safeguard_init (sqlite3 *database, char **message, const sqlite3_api_rou
 
   SQLITE_EXTENSION_INIT2 (api);
 
-  g_autoptr (SafeguardCatalogue) catalogue = safeguard_catalogue_new (NULL, &error);
+  g_autoptr (SafeguardCatalogue) catalogue = safeguard_catalogue_new_bundled (&error);
 
   if (catalogue == NULL)
     {

@@ -65,6 +65,9 @@ SAFEGUARD_AVAILABLE_IN_1_0
 SafeguardCatalogue *safeguard_catalogue_new (const char *const *paths,
                                              GError **error) G_GNUC_WARN_UNUSED_RESULT;
 
+SAFEGUARD_AVAILABLE_IN_1_15
+SafeguardCatalogue *safeguard_catalogue_new_bundled (GError **error) G_GNUC_WARN_UNUSED_RESULT;
+
 SAFEGUARD_AVAILABLE_IN_1_0
 SafeguardCatalogue *safeguard_catalogue_new_signed (const char *const *paths,
                                                     SafeguardTrustedKeys *keys,

@@ -53,7 +53,7 @@ safeguard_command_open (SafeguardCommand *self, GError **error)
 
   /* If the packs cannot be read, every request fails, but danger must still be reported. */
   if (catalogue == NULL)
-    catalogue = safeguard_catalogue_new (NULL, NULL);
+    catalogue = safeguard_catalogue_new_bundled (NULL);
 
   return catalogue != NULL ? safeguard_door_new (catalogue) : NULL;
 }

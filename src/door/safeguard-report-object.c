@@ -126,7 +126,7 @@ read_report (gpointer source,
  * @year: (nullable): the year, such as "2025-26", or %NULL for the year of the records
  * @area: (nullable): the area whose arrangements add their rules
  * @on: (nullable): the date on which the report is made, or %NULL for today
- * @catalogue: (nullable): the packs to use, or %NULL for those that come with the library
+ * @catalogue: (nullable): the packs to use, or %NULL for the bundled and installed packs
  * @cancellable: (nullable): cancels the work
  * @progress: (nullable) (scope call) (closure user_data): called in this thread as the files are
  *   read
@@ -176,7 +176,7 @@ safeguard_report_read (const char *const *paths,
  * @year: (nullable): the year, such as "2025-26", or %NULL for the year of the records
  * @area: (nullable): the area whose arrangements add their rules
  * @on: (nullable): the date on which the report is made, or %NULL for today
- * @catalogue: (nullable): the packs to use, or %NULL for those that come with the library
+ * @catalogue: (nullable): the packs to use, or %NULL for the bundled and installed packs
  * @cancellable: (nullable): cancels the work
  * @progress: (nullable) (scope notified) (closure progress_data) (destroy progress_destroy): called
  *   in the thread-default main context of the caller, before @callback

@@ -9,3 +9,6 @@
  * one is freed with its last reference. (transfer full) */
 SafeguardCatalogue *
 safeguard_catalogue_open (const char *version, const char *const *paths, GError **error);
+/* The bundled and installed packs, for the functions that take no catalogue. They are read once in
+ * a process. (transfer none) */
+SafeguardCatalogue *safeguard_catalogue_peek_default (GError **error);

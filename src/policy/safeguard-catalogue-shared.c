@@ -14,7 +14,7 @@ share_bundled (GError **error)
   catalogue = g_weak_ref_get (&shared);
   if (catalogue == NULL)
     {
-      catalogue = safeguard_catalogue_new (NULL, error);
+      catalogue = safeguard_catalogue_new_bundled (error);
       g_weak_ref_set (&shared, catalogue);
     }
   g_mutex_unlock (&lock);
@@ -33,4 +33,17 @@ safeguard_catalogue_open (const char *version, const char *const *paths, GError 
     return safeguard_catalogue_new_installed_but (version, paths, NULL, NULL, error);
 
   return share_bundled (error);
+}
+
+SafeguardCatalogue *
+safeguard_catalogue_peek_default (GError **error)
+{
+  static GMutex lock;
+  static SafeguardCatalogue *catalogue;
+  g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&lock);
+
+  if (catalogue == NULL)
+    catalogue = safeguard_catalogue_open (NULL, NULL, error);
+
+  return catalogue;
 }

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-catalogue-private.h"
+#include "safeguard-catalogue-shared-private.h"
 
 #include "safeguard-adopts-private.h"
 #include "safeguard-digest-private.h"
@@ -425,7 +426,8 @@ safeguard_catalogue_load (const SafeguardPackSources *sources, GError **error)
  *   packs, or %NULL
  * @error: return location for an error
  *
- * Reads the packs that come with the library, and those in @paths: each a file,
+ * Reads the packs that come with the library, those that are installed on this
+ * machine (see [ctor@Catalogue.new_installed]), and those in @paths: each a file,
  * or a directory whose *.yaml, *.yml and *.json files are packs, but for the
  * scenarios (*.scenarios.yaml) beside them. A pack in @paths takes the place of the
  * one with its id that came with the library, and answers for its area on the days on
@@ -446,7 +448,27 @@ safeguard_catalogue_new (const char *const *paths, GError **error)
 {
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  const SafeguardPackSources sources = {.release = safeguard_releases_get_own (), .paths = paths};
+  return safeguard_catalogue_new_installed (paths, NULL, error);
+}
+
+/**
+ * safeguard_catalogue_new_bundled:
+ * @error: return location for an error
+ *
+ * Reads only the packs that come with the library. Use this where every machine must give the same
+ * answer, as in a database index. Otherwise use [ctor@Catalogue.new], because installed packs may
+ * have newer rules or earlier due dates.
+ *
+ * Returns: (transfer full): a new catalogue
+ *
+ * Since: 1.15
+ */
+SafeguardCatalogue *
+safeguard_catalogue_new_bundled (GError **error)
+{
+  g_return_val_if_fail (error == NULL || *error == NULL, NULL);
+
+  const SafeguardPackSources sources = {.release = safeguard_releases_get_own ()};
 
   return safeguard_catalogue_load (&sources, error);
 }
@@ -460,8 +482,8 @@ safeguard_catalogue_new (const char *const *paths, GError **error)
  * @error: return location for an error
  *
  * As [ctor@Catalogue.new], but reads a pack from a file only if the file is as
- * the holder of one of @keys signed it. That holds of @paths and of each pack that
- * is tried on top of the catalogue later: [method@Catalogue.read_policy],
+ * the holder of one of @keys signed it. That holds of @paths, of installed packs and of each pack
+ * that is tried on top of the catalogue later: [method@Catalogue.read_policy],
  * [method@Catalogue.with_pack] and [method@Catalogue.check_pack] refuse any other,
  * and a [class@Door] the text of a pack in a request, which has no signature. The
  * packs that come with the library are trusted as part of it. What is read is the
@@ -483,10 +505,7 @@ safeguard_catalogue_new_signed (const char *const *paths,
   g_return_val_if_fail (SAFEGUARD_IS_TRUSTED_KEYS (keys), NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  const SafeguardPackSources sources
-      = {.release = safeguard_releases_get_own (), .paths = paths, .keys = keys};
-
-  return safeguard_catalogue_load (&sources, error);
+  return safeguard_catalogue_new_installed (paths, keys, error);
 }
 
 /**
@@ -497,12 +516,12 @@ safeguard_catalogue_new_signed (const char *const *paths,
  * @keys: (nullable): whose packs are trusted, or %NULL if no signature is wanted
  * @error: return location for an error
  *
- * As [ctor@Catalogue.new], or with @keys as [ctor@Catalogue.new_signed], but reads
- * the packs too that are installed on this machine: those in `safeguard/packs`
+ * The same as [ctor@Catalogue.new], or with @keys as [ctor@Catalogue.new_signed].
+ * The installed packs are those in `safeguard/packs`
  * under `XDG_DATA_HOME` and each of `XDG_DATA_DIRS`, and in the folders in it.
  * This is what the command line reads, and a door of plain C. Where the variable
  * `SAFEGUARD_PACKS_VERSION` names a version, it is [ctor@Catalogue.new_pinned] with
- * that. Every constructor but these two answers alike on every machine.
+ * that.
  *
  * Of two packs with one id, a pack in @paths is taken before an installed one, that
  * of the user before that of the system, and any of these before the one that came
@@ -907,20 +926,6 @@ safeguard_catalogue_get_policy (SafeguardCatalogue *self,
   return safeguard_catalogue_get_policy_on (self, area, number, error);
 }
 
-static SafeguardCatalogue *
-bundled (GError **error)
-{
-  static GMutex lock;
-  static SafeguardCatalogue *catalogue = NULL;
-
-  g_mutex_lock (&lock);
-  if (catalogue == NULL)
-    catalogue = safeguard_catalogue_new (NULL, error);
-  g_mutex_unlock (&lock);
-
-  return catalogue;
-}
-
 /**
  * safeguard_policy_load:
  * @area: an area, such as "stockport"
@@ -928,8 +933,9 @@ bundled (GError **error)
  * @error: return location for an error
  *
  * Gets the arrangements of an area that are in force on a day, from the packs
- * that come with the library. [method@Catalogue.get_policy] is the same for a
- * catalogue with packs of your own.
+ * that come with the library and those that are installed. They are read once,
+ * on first use. To read them again, or to add other packs, make a [class@Catalogue]
+ * and call [method@Catalogue.get_policy].
  *
  * Errors: as for [method@Catalogue.get_policy].
  *
@@ -944,7 +950,7 @@ safeguard_policy_load (const char *area, const GDate *on, GError **error)
   g_return_val_if_fail (on != NULL, NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  SafeguardCatalogue *catalogue = bundled (error);
+  SafeguardCatalogue *catalogue = safeguard_catalogue_peek_default (error);
 
   return catalogue != NULL ? safeguard_catalogue_get_policy (catalogue, area, on, error) : NULL;
 }

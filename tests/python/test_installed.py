@@ -40,8 +40,13 @@ class Installed(unittest.TestCase):
         self.assertIn('our-town', catalogue.areas)
         self.assertEqual(catalogue.get_packs_version(), '2026.12.23+own')
 
-    def test_who_does_not_is_answered_alike_everywhere(self):
-        self.assertNotIn('our-town', Safeguard.Catalogue.new(None).areas)
+    def test_they_are_the_default(self):
+        self.assertIn('our-town', Safeguard.Catalogue.new(None).areas)
+        self.assertEqual(Safeguard.Policy.load('our-town', '2020-01-01').edition, 'our-town-2019')
+
+    def test_the_bundled_packs_can_be_read_alone(self):
+        areas = Safeguard.Catalogue.new_bundled().areas
+        self.assertEqual(('our-town' in areas, 'stockport' in areas), (False, True))
 
 
 if __name__ == '__main__':

@@ -3,24 +3,10 @@
 #include "safeguard-catalogue-private.h"
 
 #include "safeguard-case-words-private.h"
+#include "safeguard-catalogue-shared-private.h"
 #include "safeguard-moment-private.h"
 #include "safeguard-handles-private.h"
 #include "safeguard-extract-private.h"
-
-/* The bundled and installed packs, as the command uses. */
-static SafeguardCatalogue *
-find_catalogue (GError **error)
-{
-  static GMutex lock;
-  static SafeguardCatalogue *catalogue = NULL;
-
-  g_mutex_lock (&lock);
-  if (catalogue == NULL)
-    catalogue = safeguard_catalogue_new_installed (NULL, NULL, error);
-  g_mutex_unlock (&lock);
-
-  return catalogue;
-}
 
 /* The best available thresholds for a child in @area. */
 static SafeguardThresholds *
@@ -30,7 +16,7 @@ find_thresholds (SafeguardCatalogue *catalogue,
                  SafeguardPolicy **policy,
                  GError **error)
 {
-  *policy = safeguard_catalogue_get_lapsed_on (catalogue, area, day, NULL);
+  *policy = safeguard_catalogue_get_best (catalogue, area, day, TRUE, NULL);
 
   SafeguardThresholds *own
       = *policy != NULL ? safeguard_policy_get_thresholds (*policy, NULL) : NULL;
@@ -62,7 +48,7 @@ add_fact_or_note (SafeguardCase *record, const char *said, GError **error)
 static void
 add_danger (const char *const *present, GError **error)
 {
-  g_autoptr (SafeguardCatalogue) bundled = safeguard_catalogue_new (NULL, NULL);
+  g_autoptr (SafeguardCatalogue) bundled = safeguard_catalogue_new_bundled (NULL);
   g_autoptr (GDateTime) now = g_date_time_new_now_utc ();
   g_autoptr (SafeguardPolicy) policy = NULL;
   SafeguardThresholds *thresholds = find_thresholds (
@@ -92,8 +78,8 @@ add_danger (const char *const *present, GError **error)
  *
  * @area can also be a district or a council's code. For a place in Wales, Scotland or Northern
  * Ireland, the summary says that England's law does not apply, and who to call. If the area's own
- * arrangements have expired or are not included, the national rules are used and the summary has a
- * notice that says so.
+ * arrangements have expired or are not included, the national rules and the model's suggestions are
+ * used, and the summary has a notice that says so.
  *
  * This function reads the installed packs once, such as an overlay with your council's telephone
  * numbers, and reads the system clock if @at is %NULL. For a result that can be reproduced, get a
@@ -118,7 +104,7 @@ safeguard_assess_contact (const char *area,
   g_return_val_if_fail (present != NULL, NULL);
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
-  SafeguardCatalogue *catalogue = find_catalogue (error);
+  SafeguardCatalogue *catalogue = safeguard_catalogue_peek_default (error);
   g_autofree char *name = safeguard_extract_mend (area, strlen (area));
   g_autoptr (GDateTime) then = at != NULL ? g_date_time_ref (at) : g_date_time_new_now_utc ();
   SafeguardMoment moment = safeguard_moment_from_date_time (then);

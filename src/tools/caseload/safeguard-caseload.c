@@ -418,13 +418,13 @@ find_rules (SafeguardCaseload *self,
             GError **error)
 {
   g_autoptr (GDate) day = safeguard_day_number_to_date (self->year.to);
-  g_autoptr (SafeguardCatalogue) bundled
+  g_autoptr (SafeguardCatalogue) installed
       = catalogue == NULL ? safeguard_catalogue_new (NULL, error) : NULL;
   g_autoptr (SafeguardPolicy) policy = NULL;
 
-  if (catalogue == NULL && bundled == NULL)
+  if (catalogue == NULL && installed == NULL)
     return FALSE;
-  catalogue = catalogue != NULL ? catalogue : bundled;
+  catalogue = catalogue != NULL ? catalogue : installed;
   policy = get_policy (catalogue, area, day, error);
   if (policy == NULL)
     return FALSE;
@@ -789,7 +789,7 @@ safeguard_caseload_read_bytes_watched (GBytes *const *files,
  *   quarter ("2023-24 Q3"), or %NULL for the year that the files cover
  * @by: (nullable): a column or XML element by which to break down the measures
  * @area: (nullable): the area whose timescales apply, or %NULL for the national ones
- * @catalogue: (nullable): the packs to use, or %NULL for those that come with the library
+ * @catalogue: (nullable): the packs to use, or %NULL for the bundled and installed packs
  * @error: return location for an error
  *
  * Reads a local authority's files, and checks each child's deadlines against the rules in force at
@@ -830,7 +830,7 @@ safeguard_caseload_read (const char *const *paths,
  *   quarter ("2023-24 Q3"), or %NULL for the year that the files cover
  * @by: (nullable): a column or XML element by which to break down the measures
  * @area: (nullable): the area whose timescales apply, or %NULL for the national ones
- * @catalogue: (nullable): the packs to use, or %NULL for those that come with the library
+ * @catalogue: (nullable): the packs to use, or %NULL for the bundled and installed packs
  * @error: return location for an error
  *
  * Reads files from memory, in the same way as [func@Caseload.read]. Issues refer to the files as
@@ -899,7 +899,7 @@ read_in_thread (gpointer source,
  * @year: (nullable): the year, as for [func@Caseload.read]
  * @by: (nullable): a column or an element by which to break down the measures
  * @area: (nullable): the area whose timescales apply, or %NULL for the national ones
- * @catalogue: (nullable): the packs to use, or %NULL for those that come with the library
+ * @catalogue: (nullable): the packs to use, or %NULL for the bundled and installed packs
  * @cancellable: (nullable): cancels the work
  * @progress: (nullable) (scope notified) (closure progress_data) (destroy progress_destroy): called
  *   in the thread-default main context of the caller, before @callback

@@ -119,7 +119,7 @@ year_new_take (SafeguardYearRecords *records, SafeguardCatalogue *catalogue, GEr
  * safeguard_year_read:
  * @paths: (array zero-terminated=1) (element-type filename): workbooks, CSV files, or folders that
  *   contain them
- * @catalogue: (nullable): the packs to use, or %NULL for those that come with the library
+ * @catalogue: (nullable): the packs to use, or %NULL for the bundled and installed packs
  * @error: return location for an error
  *
  * Reads a business unit's records. The files are never changed.
@@ -164,7 +164,7 @@ read_in_thread (gpointer source,
 /**
  * safeguard_year_read_async:
  * @files: (array zero-terminated=1): workbooks and CSV files, or local folders
- * @catalogue: (nullable): the packs to use, or %NULL for those that come with the library
+ * @catalogue: (nullable): the packs to use, or %NULL for the bundled and installed packs
  * @cancellable: (nullable): cancels the work
  * @progress: (nullable) (scope notified) (closure progress_data) (destroy progress_destroy): called
  *   in the thread-default main context of the caller, before @callback
@@ -227,7 +227,7 @@ safeguard_year_read_finish (GAsyncResult *result, GError **error)
  * @files: (array zero-terminated=1): the contents of the files
  * @names: (array zero-terminated=1) (nullable): the file names, which help to identify the
  *   contents, or %NULL to use "file 1", "file 2" and so on
- * @catalogue: (nullable): the packs to use, or %NULL for those that come with the library
+ * @catalogue: (nullable): the packs to use, or %NULL for the bundled and installed packs
  * @error: return location for an error
  *
  * Reads files from memory, in the same way as [func@Year.read]. To include a mapping file, give it
