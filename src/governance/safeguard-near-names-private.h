@@ -20,3 +20,5 @@ const char *safeguard_near_matter (const SafeguardGovernance *self,
                                    const char *act,
                                    const char *said,
                                    const char *listed);
+/* Like safeguard_name_has_words(), but a word such as "team" must be in @name too. */
+gboolean safeguard_name_has_every_word (const char *name, const char *said);

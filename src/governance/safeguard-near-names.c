@@ -131,6 +131,12 @@ safeguard_name_has_words (const char *name, const char *said)
              || safeguard_likeness (said, name) >= SAFEGUARD_LIKENESS_SAME - 1);
 }
 
+gboolean
+safeguard_name_has_every_word (const char *name, const char *said)
+{
+  return is_name (said) && is_part_of_name (name, said) && has_words (name, said, QUESTION_WORDS);
+}
+
 /* Collects matches, and gives a result only if they all agree. */
 typedef struct
 {

@@ -68,7 +68,10 @@ safeguard_who_write_defined (SafeguardLayers *layers, const char *said, Safeguar
 }
 
 gboolean
-safeguard_who_write_near_defined (SafeguardLayers *layers, const char *said, SafeguardJson *builder)
+safeguard_who_write_near_defined (SafeguardLayers *layers,
+                                  const char *said,
+                                  gboolean (*fits) (const char *name, const char *said),
+                                  SafeguardJson *builder)
 {
   g_autoptr (GArray) rules = safeguard_layers_collect (layers, "definitions", NULL);
   const SafeguardRule *found = NULL;
@@ -77,7 +80,7 @@ safeguard_who_write_near_defined (SafeguardLayers *layers, const char *said, Saf
     {
       const SafeguardRule *rule = &g_array_index (rules, SafeguardRule, i);
 
-      if (!safeguard_name_has_words (safeguard_node_say (rule->node, "name"), said))
+      if (!fits (safeguard_node_say (rule->node, "name"), said))
         continue;
       if (found != NULL)
         return FALSE;

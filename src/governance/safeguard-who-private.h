@@ -29,4 +29,5 @@ safeguard_who_write_defined (SafeguardLayers *layers, const char *said, Safeguar
 /* The same for the only definition whose name has every word of @said. */
 gboolean safeguard_who_write_near_defined (SafeguardLayers *layers,
                                            const char *said,
+                                           gboolean (*fits) (const char *name, const char *said),
                                            SafeguardJson *builder);

@@ -1073,7 +1073,13 @@ write_near (SafeguardGovernance *self, const char *said, SafeguardJson *builder)
   const SafeguardBody *group = id == NULL ? safeguard_near_chaired_group (self, said) : NULL;
 
   if (id == NULL && group == NULL)
-    return safeguard_who_write_near_defined (self->layers, said, builder);
+    return safeguard_who_write_near_defined (self->layers, said, safeguard_name_has_words, builder);
+  /* The protection team is not the child protection conference. */
+  if (id != NULL && safeguard_name_has_words (name_of (self, id), said)
+      && !safeguard_name_has_every_word (name_of (self, id), said)
+      && safeguard_who_write_near_defined (self->layers, said, safeguard_name_has_every_word,
+                                           builder))
+    return TRUE;
 
   Who who = look_up (self, id != NULL ? id : group->id);
   g_autofree char *matched = safeguard_phrase_fill (id != NULL ? "who-matched" : "who-no-chair",
