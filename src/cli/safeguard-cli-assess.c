@@ -83,7 +83,7 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   JsonObject *result = safeguard_json_object (answer, "result");
 
   safeguard_cli_print_suggestions (command, answer, page, print_rest);
-  if (!command->explain)
+  if (!command->explain || safeguard_cli_is_outside_england (answer))
     return;
 
   safeguard_page_heading (page, "Rules that are met");

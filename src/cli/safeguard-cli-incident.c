@@ -21,11 +21,12 @@ static void
 print_rest (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
   JsonObject *result = safeguard_json_object (answer, "result");
+  gboolean has_details = command->explain && !safeguard_cli_is_outside_england (answer);
 
-  if (command->explain)
+  if (has_details)
     print_all (result, page);
   safeguard_cli_print_ruling (command, answer, page);
-  if (!command->explain)
+  if (!has_details)
     return;
 
   safeguard_page_heading (page, "Criteria");

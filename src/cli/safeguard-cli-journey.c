@@ -213,9 +213,10 @@ static void
 print_rest (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
   JsonObject *result = safeguard_json_object (answer, "result");
-  g_autofree char *heading = head (result);
+  g_autofree char *heading = safeguard_cli_is_outside_england (answer) ? NULL : head (result);
 
-  safeguard_page_heading (page, heading);
+  if (heading != NULL)
+    safeguard_page_heading (page, heading);
   print_checks (answer, page);
   print_levels (result, "levels", command->explain ? G_MAXUINT : MAX_LEVELS, page);
   if (command->explain)

@@ -257,6 +257,12 @@ safeguard_cli_print_ruling (SafeguardCommand *command, JsonObject *ruling, Safeg
   safeguard_page_paragraph (page, SAFEGUARD_TONE_FAINT, "", edition);
 }
 
+gboolean
+safeguard_cli_is_outside_england (JsonObject *answer)
+{
+  return safeguard_json_text (safeguard_json_object (answer, "place"), "nation") != NULL;
+}
+
 void
 safeguard_cli_print_rows (JsonObject *result,
                           const char *name,

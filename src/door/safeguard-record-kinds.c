@@ -10,6 +10,7 @@
 
 #include <string.h>
 
+#include "safeguard-layers-place-private.h"
 #include "safeguard-level-ruling-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-newest-private.h"
@@ -574,7 +575,7 @@ safeguard_door_judge (SafeguardRequest *request,
     safeguard_ruling_write_first_screen (ruling, builder);
   else
     safeguard_ruling_write (ruling, builder, request->explain);
-  if (request->draws)
+  if (request->draws && !safeguard_layers_are_outside_england (ruling->layers))
     request->picture = safeguard_answer_draw_part (ruling, safeguard_ruling_peek_shown (ruling));
 
   return safeguard_request_check_unread (request, &own, error);

@@ -210,10 +210,12 @@ get_without_council (SafeguardCatalogue *self,
 {
   g_autoptr (SafeguardPlaceNote) note = safeguard_place_note_copy (place);
 
-  g_free (note->says);
-  note->says = safeguard_phrase_fill (place->nation != NULL ? "place-outside-answer"
-                                                            : "place-national-answer",
-                                      "says", place->says, (char *)NULL);
+  if (place->nation == NULL)
+    {
+      g_free (note->says);
+      note->says
+          = safeguard_phrase_fill ("place-national-answer", "says", place->says, (char *)NULL);
+    }
 
   return safeguard_policy_take_for_place (
       get_national (self, NATIONAL, day, NULL, with_model, error), note);

@@ -357,3 +357,9 @@ safeguard_finding_equal (gconstpointer a, gconstpointer b)
          && g_strv_equal ((const char *const *)one->arguments,
                           (const char *const *)other->arguments);
 }
+
+gboolean
+safeguard_finding_is_danger (SafeguardFinding *self)
+{
+  return g_str_equal (safeguard_finding_get_code (self), "immediate-danger");
+}

@@ -105,7 +105,7 @@ class Places(CommandTest):
                     'Watford': None, 'Cardiff': None, 'Retford': None, 'Dartmouth': None, 'Thetford': None,
                     'Billingham': None, 'Hamilton': None, 'West Yorkshire': None, 'Cheshire': None,
                     **dict.fromkeys(PLACES['towns'])}
-        answers = self.ask([due(name) for name in expected])
+        answers = self.ask([due(name, model=False) for name in expected])
         self.assertEqual(dict(zip(expected, (answer['error']['nearest'] for answer in answers))), expected)
 
     def test_a_postcode_is_not_repeated(self):
@@ -134,9 +134,24 @@ class Places(CommandTest):
             with self.subTest(name):
                 summary = answer['summary']
                 self.assertEqual((answer['place']['nation'], summary['urgency']), (nation, 'now'))
-                self.assertEqual([step['contact'] for step in summary['steps']], [answer['result']['ring']['says']])
+                self.assertEqual([bool(step['contact']) for step in summary['steps']], [True])
                 self.assertIn('999', ' '.join(summary['notices']))
                 self.assertNotRegex(json.dumps(summary), 'section 47|Children Act|Working Together|report-child')
+
+    def test_englands_rules_are_in_no_part_of_the_answer(self):
+        began = '2026-12-14'
+        inputs = {'assess': {'present': ['significant-harm'], 'events': {'referral-received': began}},
+                  'incident': {'aware': began, 'present': ['child-died', 'abuse-or-neglect-known-or-suspected', 'in-area']},
+                  'journey': {'id': 'c1', 'events': [{'type': 'referral-received', 'at': began}]}}
+        for verb, given in inputs.items():
+            with self.subTest(verb):
+                inside, outside = self.ask([concern(area, verb=verb, input=given, svg=True) for area in ('leeds', 'Cardiff')])
+                self.assertTrue(inside['clocks'])
+                self.assertEqual(outside['result'], {'level': None, 'duty': None, 'emergency': False})
+                self.assertEqual((outside['clocks'], outside['findings'], outside.get('svg')), ([], [], None))
+        danger, = self.ask([concern('Cardiff', 'immediate-danger')])
+        self.assertEqual((danger['summary']['danger'], danger['result']['emergency'], codes(danger)),
+                         (True, True, ['immediate-danger']))
 
     def test_urgency_and_safety_steps_apply_outside_england(self):
         harmed = {'aware': '2026-12-21', 'present': ['child-seriously-harmed', 'abuse-or-neglect-known-or-suspected']}
