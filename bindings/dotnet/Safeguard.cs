@@ -374,7 +374,7 @@ namespace Safeguard
         {
             if (present == null)
                 throw Refuse("wrong-type", "present must be a list of facts, not null");
-            return Judge("{\"safeguard-request\": 1, \"verb\": \"assess\", \"lapsed\": true, \"policy\": "
+            return Judge("{\"safeguard-request\": 1, \"verb\": \"assess\", \"model\": true, \"policy\": "
                          + Write(policy) + ", \"on\": " + Write(Day(day))
                          + (day.TimeOfDay == TimeSpan.Zero ? "" : ", \"at\": " + Write(Moment(day)))
                          + ", \"input\": {\"present\": "
@@ -387,7 +387,7 @@ namespace Safeguard
         /// arrangements in force, <see cref="Clock.Lapsed"/> says which rules were used.</summary>
         public Clock Due(string clock, DateTime from, string policy = null)
         {
-            var ruling = Judge("{\"safeguard-request\": 1, \"verb\": \"due\", \"lapsed\": true, \"clock\": "
+            var ruling = Judge("{\"safeguard-request\": 1, \"verb\": \"due\", \"model\": true, \"clock\": "
                                + Write(clock) + ", \"from\": " + Write(Moment(from)) + ", \"policy\": " + Write(policy)
                                + "}");
 

@@ -35,6 +35,14 @@ const OPTIONS = ['on', 'at', 'known-on', 'today', 'explain', 'readings', 'lapsed
 // More than the library reads, so that a circle ends.
 const TOO_DEEP = 1000;
 
+/**
+ * A shortcut uses expired rules and the model, unless the caller turns either off.
+ * @param {{lapsed?: boolean} | null} options
+ */
+function fallback(options) {
+  return {lapsed: true, model: options?.lapsed !== false};
+}
+
 class SafeguardError extends Error {
   /**
    * @param {{code: string, message: string, nearest?: string | null, remedy?: string | null,
@@ -424,7 +432,7 @@ class Door {
    */
   #evaluate(verb, policy, input, options) {
     return this.answer({
-      'safeguard-request': 1, verb, lapsed: true, policy, today: today(), ...now(input, options), input,
+      'safeguard-request': 1, verb, ...fallback(options), policy, today: today(), ...now(input, options), input,
       ...checkOptions(options, OPTIONS), compact: true,
     });
   }
@@ -437,7 +445,7 @@ class Door {
    */
   form(policy, about, record = {}, options = {}) {
     return this.answer({
-      'safeguard-request': 1, verb: 'form', lapsed: true, about, policy, today: today(), input: record,
+      'safeguard-request': 1, verb: 'form', ...fallback(options), about, policy, today: today(), input: record,
       ...checkOptions(options, ['on', 'at', 'known-on', 'today', 'lapsed', 'model', 'leave-out-unknown']),
     });
   }
@@ -449,7 +457,7 @@ class Door {
    */
   due(clock, from, options = {}) {
     const {clocks: [due], lapsed} = this.answer({
-      'safeguard-request': 1, verb: 'due', lapsed: true, clock, from,
+      'safeguard-request': 1, verb: 'due', ...fallback(options), clock, from,
       ...checkOptions(options, [...OPTIONS, 'policy', 'events']),
     });
     return lapsed ? {...due, lapsed} : due;

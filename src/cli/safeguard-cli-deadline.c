@@ -13,7 +13,7 @@ safeguard_cli_find_finding (JsonObject *answer, const char *code)
 void
 safeguard_cli_speak_for_now (SafeguardCommand *command)
 {
-  if (command->json || command->at != NULL)
+  if (command->at != NULL || (command->json && command->on != NULL))
     return;
   command->at = safeguard_cli_now ();
   command->at_is_default = TRUE;

@@ -14,9 +14,9 @@ const GOptionEntry safeguard_cli_policy_options[] = {
 
 const GOptionEntry safeguard_cli_on_options[] = {
     {"lapsed", 0, 0, G_OPTION_ARG_NONE, &safeguard_cli_command.lapsed,
-     "with --json, also answer for an area whose arrangements have expired", NULL},
+     "with --json, use expired arrangements but not the model", NULL},
     {"model", 0, 0, G_OPTION_ARG_NONE, &safeguard_cli_command.model,
-     "with --json, also use the model's suggestions (implies --lapsed)", NULL},
+     "with --json, answer about a child even if the area is unknown", NULL},
     {"no-model", 0, 0, G_OPTION_ARG_NONE, &safeguard_cli_command.no_model,
      "do not suggest a rule where the area's own is not included", NULL},
     {"on", 0, 0, G_OPTION_ARG_STRING, &safeguard_cli_command.on,

@@ -42,6 +42,9 @@ read_year (SafeguardRequest *request, char **year, SafeguardDayNumber *day, GErr
     }
   *year = safeguard_financial_year_to_text (parsed);
   *day = safeguard_financial_year_begin (parsed);
+  /* As at today, a later year would have no entries. */
+  if (request->at_is_default && request->at.day < *day)
+    request->at = SAFEGUARD_MOMENT_NONE;
 
   return TRUE;
 }

@@ -13,6 +13,7 @@
 #include "safeguard-nearest-private.h"
 #include "safeguard-newest-private.h"
 #include "safeguard-policy-show-private.h"
+#include "safeguard-request-defaults-private.h"
 #include "safeguard-stored-input-private.h"
 #include "safeguard-answer-summary-private.h"
 
@@ -461,11 +462,13 @@ answer_by (SafeguardDoor *self,
   read->progress_data = aside->progress_data;
   read->headline = aside->headline;
   read->first_screen = aside->first_screen;
-  read->at_is_default = aside->at_is_default;
   read->found = aside->found;
   read->due_list = aside->due_list;
   if (asking.good)
-    answer = format->make (write_answer, &asking, error);
+    {
+      safeguard_request_apply_defaults (read, aside);
+      answer = format->make (write_answer, &asking, error);
+    }
   if (aside->id != NULL)
     *aside->id = find_id (read);
   if (!asking.good)

@@ -2,6 +2,7 @@
 /* Compares advice from pinned packs with the newest packs' advice about the same child. */
 #include "safeguard-newest-private.h"
 
+#include "safeguard-request-defaults-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-request-record-private.h"
 #include "safeguard-request-types-private.h"
@@ -73,6 +74,7 @@ safeguard_newest_ask (SafeguardNewest *self, SafeguardDoor *door, const Safeguar
     return;
   if (safeguard_request_read (&read, newest, aside->request, NULL))
     {
+      safeguard_request_apply_defaults (&read, aside);
       read.door = door;
       read.beside = aside->beside;
       read.n_beside = aside->n_beside;

@@ -32,23 +32,24 @@ typedef struct
   gboolean at_is_default; /* see SafeguardAside */
   gint64 known;           /* G_MAXINT64 if nothing is hidden */
   gboolean explain;
-  gboolean headline;        /* the caller reads only the headline */
-  gboolean first_screen;    /* the caller reads only the summary */
-  gboolean model;           /* the model fills what the area's rules lack; implies @lapsed */
-  gboolean lapsed;          /* fall back to expired rules, or national ones for any area */
-  gboolean is_of_child;     /* and national ones for any name, because it is about a child */
-  GPtrArray *expired;       /* the notices about expired overlays, each once */
-  GPtrArray *stand_ins;     /* of SafeguardPolicy: the fallbacks used, one per area */
-  SafeguardPolicy *in_part; /* the policy, if its document is only partly included; or NULL */
-  gboolean leaves_out;      /* an unknown fact is left out and reported, not rejected */
-  gboolean spares;          /* and so is whatever else of the record cannot be read */
-  GPtrArray *left_out;      /* of SafeguardIssue: such facts */
-  guint n_harmless;         /* how many at the start are keys that are not about the child */
-  GPtrArray *taken;         /* of arrays of SafeguardTaken: what was said in people's own words */
-  SafeguardDanger danger;   /* found in input that the result does not cover */
-  gboolean draws;           /* the request asks for a picture */
-  char *picture;            /* as SVG; NULL: none was drawn */
-  GPtrArray *cut;           /* of SafeguardIssue: truncated lines */
+  gboolean headline;          /* the caller reads only the headline */
+  gboolean first_screen;      /* the caller reads only the summary */
+  gboolean model;             /* the model fills what the area's rules lack; implies @lapsed */
+  gboolean lapsed;            /* fall back to expired rules, or national ones for any area */
+  gboolean is_of_child;       /* and national ones for any name, because it is about a child */
+  gboolean rules_are_default; /* the request chose neither, so an unknown name is an error */
+  GPtrArray *expired;         /* the notices about expired overlays, each once */
+  GPtrArray *stand_ins;       /* of SafeguardPolicy: the fallbacks used, one per area */
+  SafeguardPolicy *in_part;   /* the policy, if its document is only partly included; or NULL */
+  gboolean leaves_out;        /* an unknown fact is left out and reported, not rejected */
+  gboolean spares;            /* and so is whatever else of the record cannot be read */
+  GPtrArray *left_out;        /* of SafeguardIssue: such facts */
+  guint n_harmless;           /* how many at the start are keys that are not about the child */
+  GPtrArray *taken;           /* of arrays of SafeguardTaken: what was said in people's own words */
+  SafeguardDanger danger;     /* found in input that the result does not cover */
+  gboolean draws;             /* the request asks for a picture */
+  char *picture;              /* as SVG; NULL: none was drawn */
+  GPtrArray *cut;             /* of SafeguardIssue: truncated lines */
   /* Unused keys that could not change the answer. */
   SafeguardIssueLog *unread;
   /* The cached times of the current record's events, or NULL. The first @n_taken have been used.
@@ -253,6 +254,9 @@ typedef struct
   gboolean first_screen;
   /* Nobody chose the request's "at", which is the current time. A past "on" may replace it. */
   gboolean at_is_default;
+  /* The request gets no default rules or time. A scenario tests only what its pack says, and the
+   * command chooses both for its own text. */
+  gboolean is_exact;
   /* The request, if it is already parsed, as for a batch. Its text may then be empty. */
   SafeguardDocument *request;
   /* For one case in a batch, this gets the attachment's id, or NULL. An error has the id too.

@@ -137,23 +137,45 @@ class LapsedTest(CommandTest):
                       ' '.join(self.text('dispute', *TODAY, dispute).split()))
         self.assertIn('[unknown-body]', err)
 
-    def test_programs_are_refused_unless_they_ask(self):
+    def test_programs_are_refused_only_if_they_ask(self):
         concern = self.file('concern.json', DANGER)
         for area, code, edition, until in (
                 ('stockport', 'no-edition', 'stockport-2019', '2024-12-31'),
                 ('rutland', 'unknown-area', None, None)):
             with self.subTest(area=area):
                 arguments = ('assess', '--policy', area, *TODAY, concern, '--json')
-                status, out, _ = self.run_command(*arguments)
+                status, out, _ = self.run_command(*arguments, '--no-model')
                 self.assertEqual((status, json.loads(out)['error']['code']), (1, code))
                 self.assertIn('lapsed', out)
-                answer = self.answer(*arguments[:-1], '--lapsed')
+                answer = self.answer(*arguments[:-1])
                 lapsed = answer['lapsed']
                 told = [finding['message'] for finding in answer['findings']
                         if finding['code'] == 'arrangements-lapsed']
                 self.assertEqual(told, [lapsed['says']])
                 self.assertIn(f"{area.capitalize()}'s", lapsed.pop('says'))
                 self.assertEqual(lapsed, {'area': area, 'edition': edition, 'until': until})
+
+    def serve(self, *requests):
+        lines = ''.join(json.dumps({'safeguard-request': 1, **request}) + '\n' for request in requests)
+        return [json.loads(line) for line in self.run_command('serve', given=lines.encode())[1].splitlines()]
+
+    def test_every_council_answers_a_plain_request(self):
+        source = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT'], 'src', 'packs', 'authorities', 'england.yaml')
+        councils = re.findall(r'^  ([a-z-]+):\s+\{?name:', source.read_text(encoding='utf-8'), re.MULTILINE)
+        self.assertEqual(len(councils), 153)
+        answers = self.serve(*({'verb': 'assess', 'policy': council, 'today': '2026-03-02',
+                                'input': {'present': ['significant-harm']}} for council in councils))
+        self.assertEqual([answer['result']['duty']['id'] for answer in answers], ['section-47'] * len(councils))
+
+    def test_today_is_the_default_time(self):
+        asked = {'verb': 'incident', 'policy': 'leeds', 'input': json.loads(INCIDENT)}
+        answers = self.serve({**asked, 'today': '2026-12-21'}, {**asked, 'today': '2026-12-22'},
+                             {**asked, 'today': '2026-12-22', 'at': '2026-12-15'},
+                             {**asked, 'today': '2026-12-22', 'on': '2026-12-14'})
+        self.assertEqual([clock.get('state') == 'overdue' for answer in answers for clock in answer['clocks']
+                          if clock['id'] == 'notify-panel'], [False, True, False, False])
+        old = self.file('incident.json', INCIDENT.replace('2026-12-14', '2024-06-03'))
+        self.assertIn('overdue', [clock['state'] for clock in self.answer('incident', '-p', 'leeds', old)['clocks']])
 
     def test_an_area_in_force_has_no_such_member(self):
         concern = self.file('concern.json', DANGER)

@@ -94,14 +94,15 @@ class ModelTest(CommandTest):
                         self.assertEqual(new['result'][member], old['result'][member], member)
         self.assertLessEqual({'concern', 'vote', 'review', 'practitioners', 'fund'}, compared)
 
-    def test_people_get_the_model_and_programs_ask_for_it(self):
+    def test_people_and_programs_get_the_model(self):
         record = self.file('meeting.json', json.dumps(questions(datetime.date(2026, 12, 17), random.Random(2))
                                                       ['meeting']['input']))
         words = ('meeting', '--policy', 'leeds', record)
         self.assertRegex(self.text(*words), r'rule +Suggestion')
-        self.assertEqual(self.answer(*words, '--model')['summary']['basis'], 'model')
+        self.assertEqual(self.answer(*words)['summary']['basis'], 'model')
         self.assertEqual(self.run_command(*words, '--no-model')[0], 1)
-        self.assertEqual(json.loads(self.run_command(*words, '--json')[1])['error']['code'], 'unknown-body')
+        self.assertEqual(json.loads(self.run_command(*words, '--json', '--no-model')[1])['error']['code'],
+                         'unknown-body')
 
     def test_the_model_starts_with_the_2023_guidance(self):
         answers = self.ask({'verb': 'meeting', 'policy': 'hull', 'model': True,

@@ -56,7 +56,7 @@ class Tonight(CommandTest):
     def test_safe_until(self):
         for what, when, until in LEFT:
             with self.subTest(what=what, when=when):
-                self.assertEqual(self.at_once(what, when)['safe_until'], until)
+                self.assertEqual(self.at_once(what, when, '--at', when)['safe_until'], until)
 
     def test_before_a_long_weekend(self):
         # Far ahead, so that the day has not passed whenever this runs.
@@ -84,7 +84,7 @@ class Tonight(CommandTest):
         self.assertIn('do not wait', lines[1])
 
     def test_an_old_number_has_its_year(self):
-        ring = self.at_once('-p', 'stockport', 'referral', '2026-12-24T14:00')['ring']
+        ring = self.at_once('-p', 'stockport', 'referral', '2026-12-24T14:00', '--at', '2026-12-24T14:00')['ring']
         self.assertEqual(ring['hours'], 'office-hours')
         self.assertEqual(ring['telephone'], '0161 217 6028')
         self.assertIn('published in 2019', ring['says'])
@@ -110,9 +110,9 @@ contacts:
         answer = self.answer('incident', '--at', '2026-12-24T15:00', known)
         self.assertEqual((answer['policy']['on'], answer['clocks'][0]['due']), ('2026-12-24', '2027-01-05'))
         self.assertEqual(answer['result']['at_once'][0]['row'], 'other-children')
-        # Programs that name the day alone mean it; people may learn of it now.
+        # The council may be learning of it only now.
         told = self.file('told.json', '{%s}' % harm)
-        self.assertEqual(self.answer('incident', '--at', '2026-12-24T15:00', told)['policy']['on'], '2021-05-01')
+        self.assertEqual(self.answer('incident', '--at', '2026-12-24T15:00', told)['policy']['on'], '2026-12-24')
         shown = self.text('incident', '--at', '2026-12-24T15:00', told)
         self.assertIn('which children are still at risk', ' '.join(shown.split()))
 

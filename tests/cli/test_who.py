@@ -90,7 +90,7 @@ class Who(CommandTest):
                                  ("Lead Member for Children's Services", 'local-authority', 'works for: '),
                                  ('MASH', 'local-authority', 'the multi-agency safeguarding hub is part of: ')):
             with self.subTest(word):
-                who = self.answer('who', '--on', '2024-06-03', word)['who']
+                who = self.answer('who', '--on', '2024-06-03', '--no-model', word)['who']
                 self.assertEqual(who['id'], id_)
                 self.assertIn(asked, who['asked'])
                 shown = self.text('who', '--on', '2024-06-03', '--no-model', word, columns=200)

@@ -39,7 +39,8 @@ static const char *const named[] = {
     ASK ("assess") "\"policy\": \"england\", \"input\": {\"0\": {\"present\": [\"danger\"]}}}",
     "{\"present\": [\"needs 999\"]}",
     /* areas and days */
-    ASK ("assess") "\"policy\": \"london\", \"input\": {\"present\": [\"immediate-danger\"]}}",
+    ASK ("assess") "\"policy\": \"london\", \"model\": false, \"input\": {\"present\": "
+                   "[\"immediate-danger\"]}}",
     ASK ("assess") "\"policy\": \"Merseyside\", \"input\": {\"present\": [\"immediate-danger\"]}}",
     ASK ("assess") "\"policy\": \"stokport\", \"input\": {\"present\": [\"immediate-danger\"]}}",
     ASK ("assess") "\"policy\": \"england\", \"on\": \"1999-01-01\", \"input\": {\"present\": "

@@ -37,7 +37,7 @@ ANSWERED = [
     ("SELECT safeguard_due('stockport', 'rapid review', '2026-01-05')", '2026-01-26'),
     ("SELECT safeguard_due('hull', 'rapid review', '2026-01-05')", '2026-01-26'),
     ("SELECT substr(safeguard_due_notice('stockport', 'rapid review', '2026-01-05'), 1, 9)", 'Stockport'),
-    ("SELECT safeguard_due_notice('hull', 'rapid review', '2026-01-05') LIKE '%national rules%'", True),
+    ("SELECT safeguard_due_notice('hull', 'rapid review', '2026-01-05') LIKE '%does not include%'", True),
     ("SELECT safeguard_due_notice('stockport', 'rapid review', '2019-10-09')", None),
     ("SELECT safeguard_due('england', 'strategy discussion', '2019-10-09')", None),
     ("SELECT safeguard_due('stockport', 'rapid review', NULL)", None),

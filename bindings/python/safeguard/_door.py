@@ -15,6 +15,11 @@ Day = Union[str, datetime.date]
 Record = Union[Mapping[str, Any], 'os.PathLike[str]']
 
 
+def _fallback(keys: Mapping[str, Any]) -> Mapping[str, bool]:
+    """A shortcut uses expired rules and the model, unless the caller turns either off."""
+    return {'lapsed': True, 'model': keys.get('lapsed') is not False}
+
+
 class Door:
     """The JSON interface, with the bundled and installed packs and any files or folders in `packs`.
 
@@ -91,7 +96,7 @@ class Door:
 
     def _judge(self, verb: str, policy: str, record: Record, keys: Mapping[str, Any]) -> Answer:
         """What says no day is of this moment."""
-        said = {'lapsed': True, 'policy': policy, 'input': record, **members(keys)}
+        said = {**_fallback(keys), 'policy': policy, 'input': record, **members(keys)}
         is_dated = isinstance(record, os.PathLike) or (hasattr(record, 'keys') and 'date' in record.keys())
         if not is_dated and all(said.get(key) is None for key in ('on', 'at', 'known-on', 'today')):
             said['at'] = datetime.datetime.now(datetime.timezone.utc).replace(microsecond=0)
@@ -109,7 +114,7 @@ class Door:
 
     def form(self, policy: str, about: str, record: Optional[Record] = None, **keys: Any) -> Answer:
         """Returns the questions to ask about a 'contact' or an 'incident', given the answers so far in `record`."""
-        return self.ask('form', **{'lapsed': True, 'policy': policy, 'about': about,
+        return self.ask('form', **{**_fallback(keys), 'policy': policy, 'about': about,
                                    'input': {} if record is None else record, **keys})
 
     def due(self, clock: str, from_: Day, **keys: Any) -> Answer:
@@ -117,7 +122,7 @@ class Door:
 
         If the area has no arrangements in force, `lapsed` says which rules were used instead.
         """
-        ruling = self.ask('due', **{'lapsed': True, 'clock': clock, 'from': from_, **keys})
+        ruling = self.ask('due', **{**_fallback(keys), 'clock': clock, 'from': from_, **keys})
         return {**ruling['clocks'][0], **({'lapsed': ruling['lapsed']} if 'lapsed' in ruling else {})}
 
     def working_days(self, date: Day, days: int, **keys: Any) -> datetime.date:
