@@ -45,6 +45,12 @@ print_error (JsonObject *error, const char *message)
   safeguard_page_close (&page, stderr);
 }
 
+static gboolean
+is_unknown_event (JsonObject *error)
+{
+  return g_strcmp0 (safeguard_json_text (error, "code"), "unknown-event") == 0;
+}
+
 /* @words name an event whose form is @schema. */
 static void
 offer_hyphens (SafeguardCommand *command, JsonObject *change, char *words, JsonObject *schema)
@@ -56,9 +62,10 @@ offer_hyphens (SafeguardCommand *command, JsonObject *change, char *words, JsonO
 
   g_autoptr (JsonObject) answer = try_entry (command, change, type);
   const char *label = safeguard_json_text (schema, "title");
-  /* The library keeps a name only if it could mean something else, such as a plan to act. */
+  /* The library rejects a name for a plan to act, and keeps one that could mean something else. */
   gboolean is_doubtful
-      = safeguard_json_text (safeguard_json_object (answer, "event"), "entered-as") != NULL;
+      = is_unknown_event (safeguard_json_object (answer, "error"))
+        || safeguard_json_text (safeguard_json_object (answer, "event"), "entered-as") != NULL;
 
   if (is_doubtful)
     safeguard_command_misuse (command,
@@ -113,12 +120,6 @@ offer_fact (SafeguardCommand *command, const char *words)
                             name, answer);
 
   return TRUE;
-}
-
-static gboolean
-is_unknown_event (JsonObject *error)
-{
-  return g_strcmp0 (safeguard_json_text (error, "code"), "unknown-event") == 0;
 }
 
 void

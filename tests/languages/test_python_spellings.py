@@ -133,16 +133,28 @@ class OtherNamesTest(Case):
                 self.assertEqual(*([(item.id, item.state) for item in one.evaluate().checklist]
                                    for one in (incident, self.start(stored))))
 
-    def test_a_future_act_is_explained(self):
-        for name, stored in (('notification-to-be-sent', 'notification-sent'),
-                             ('Panel to be notified', 'notification-sent'),
-                             ('rapid-review-to-be-held', 'review-undertaken')):
+    def test_a_future_act_is_rejected(self):
+        for kind, name, real in (('incident', 'notification-to-be-sent', 'notification-sent'),
+                                 ('incident', 'Panel to be notified', 'notification-sent'),
+                                 ('incident', 'rapid-review-to-be-held', 'review-undertaken'),
+                                 ('dispute', 'to-be-resolved', 'resolved')):
             with self.subTest(name):
-                incident = AREA.create('incident')
-                incident.add(name, id='soon')
-                event = list_stored(incident)[-1]
-                self.assertEqual((event['type'], event['entered-as']), (stored, name.lower().replace(' ', '-')))
-                self.assertEqual(len(find_notices(incident, stored, 'already happened', 'retract entry soon')), 1)
+                record = AREA.create(kind)
+                with self.assertRaises(safeguard.Error) as caught:
+                    record.add(name, reason='The baby is not breathing')
+                error = caught.exception
+                self.assertEqual((error.code, error.path, record.revision), ('unknown-event', 'type', 0))
+                self.assertIn(f"'{real}'", error.remedy)
+                self.assertIsNotNone(error.danger)
+                with self.assertRaises(safeguard.Error):
+                    AREA.import_record(kind, [{'type': name, 'at': '2026-09-01'}])
+        self.assertEqual(store('concern', 'Ceased to be looked after')['type'], 'ceased-to-be-looked-after')
+
+    def test_a_stored_future_act_is_explained(self):
+        event = {'id': 'soon', 'type': 'notification-sent', 'at': '2026-09-01', 'entered-as': 'notification-to-be-sent'}
+        incident = AREA.load({**json.loads(AREA.create('incident').to_json()), 'events': [event]})
+        self.assertEqual(len(find_notices(incident, 'already happened', 'retract entry soon')), 1)
+        incident.correct('soon', 'Wrong date', at='2026-09-02')
 
     def test_every_spelling_of_a_doubtful_name_is_explained(self):
         for name in ('rapid-review-is-started', 'the-rapid-review-started', 'rapidReviewStarted'):
