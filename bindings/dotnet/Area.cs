@@ -484,14 +484,16 @@ namespace Safeguard
             foreach (DictionaryEntry field in map)
             {
                 bool isNull = field.Value == null || field.Value is DBNull;
+                string name = field.Key.ToString();
 
-                if (isNull && !isAmendment && field.Key.ToString().StartsWith("x-", StringComparison.Ordinal))
+                // DBNull for the date is an empty cell, which the library rejects.
+                if (!isAmendment && (name == "at" ? field.Value == null : isNull && name.StartsWith("x-", StringComparison.Ordinal)))
                     continue;
                 // A request ignores a null, but an empty string removes the field.
                 string member = WriteMember(field.Key, isNull ? "" : field.Value, 0);
 
                 if (member == null)
-                    invalid.Add(field.Key.ToString());
+                    invalid.Add(name);
                 else
                     members.Add(member);
             }

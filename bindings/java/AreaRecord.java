@@ -138,7 +138,9 @@ public final class AreaRecord {
         event.add("fields", written);
         for (Map.Entry<String, ?> field : fields.entrySet())
             try {
-                if (field.getValue() == null && !event.has("corrects") && String.valueOf(field.getKey()).startsWith("x-"))
+                String name = String.valueOf(field.getKey());
+
+                if (field.getValue() == null && !event.has("corrects") && (name.equals("at") || name.startsWith("x-")))
                     continue;
                 // A request ignores a null, but an empty string removes the field.
                 Object value = field.getValue() == null ? "" : field.getValue();
