@@ -11,6 +11,7 @@
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-event-draft-private.h"
 #include "safeguard-event-fields-private.h"
+#include "safeguard-null-members-private.h"
 #include "safeguard-replaced-version-private.h"
 #include "safeguard-understood-forget-private.h"
 #include "safeguard-pack-fields-private.h"
@@ -356,7 +357,10 @@ check_chosen_fields (const Erasing *self, GError **error)
   const char *type = safeguard_event_get_event_type (self->target);
 
   if (self->only == NULL || self->only->first == NULL)
-    return reject_chosen_fields (error, "the list of fields is empty");
+    return safeguard_field_error_with_remedy (
+        error, SAFEGUARD_ERROR_WRONG_VALUE, ONLY,
+        "Name the fields to erase. To erase the whole event, leave out 'only'.",
+        "the list of fields is empty");
 
   g_autoptr (SafeguardFields) fields = safeguard_area_record_get_fields (self->record, type, error);
 
@@ -454,15 +458,25 @@ erase_replaced (Erasing *self, GError **error)
   return TRUE;
 }
 
-/* An empty value is not stored, but it must not lead to the whole event being erased. */
 static gboolean
-is_given (const Erasing *self, const SafeguardFields *fields, const char *name)
+names_field (const SafeguardNode *first, const SafeguardFields *fields, const char *name)
 {
-  SAFEGUARD_NODE_FOREACH (value, self->change->fields)
+  for (const SafeguardNode *value = first; value != NULL; value = value->next)
     if (safeguard_fields_find (fields, value->key) == safeguard_fields_find (fields, name))
       return TRUE;
 
   return FALSE;
+}
+
+/* An empty or null value is not stored, but it must not lead to the whole event being erased. */
+static gboolean
+is_given (const Erasing *self, const SafeguardFields *fields, const char *name)
+{
+  const SafeguardNode *given = self->change->fields;
+
+  return given != NULL
+         && (names_field (given->first, fields, name)
+             || names_field (safeguard_node_peek_null_members (given), fields, name));
 }
 
 static gboolean

@@ -128,6 +128,19 @@ await test('erasing keeps own members and other events', () => {
     assertEqual([record.find_extra('x-own'), JSON.parse(record.to_json()).events[2]['x-own'], record.find_extra('x-other')], [own, own, null]);
 });
 
+await test('a missing list of fields erases nothing, and only a null date means now', () => {
+    const record = makeIncident();
+    for (const only of [undefined, null, NaN]) {
+        for (const fields of [{only}, new Map([['only', only]])])
+            assertThrows(() => record.erase('e2', 'Names a neighbour', fields), error => error.path === 'only');
+    }
+    assertThrows(() => record.add('notification-sent', {at: ''}), error => error.path === 'at');
+    assertThrows(() => record.correct('e1', 'Typo', {at: null}), error => error.path === 'at');
+    record.add('notification-sent', {at: null});
+    record.erase('e1', 'Wrong child', {'recorded-by': undefined});
+    assertEqual(record.currentEvents.map(event => event.id), ['e2', 'e3']);
+});
+
 await test('a date means its end', () => {
     const record = leeds.create('incident');
     record.add('authority-aware', {at: new Date('2026-06-01T22:30:00Z')});

@@ -278,6 +278,19 @@ test('the list of what is due', async () => {
   assert.throws(() => area.listDue([7]), {code: 'wrong-type'});
 });
 
+test('a missing list of fields erases nothing, and only a null date means now', async () => {
+  const record = await incident(), before = record.toJson();
+  for (const only of [undefined, null, NaN]) {
+    for (const fields of [{only}, new Map([['only', only]])])
+      assert.throws(() => record.erase('e1', 'Names a neighbour', fields), error => /only$/.test(error.path));
+  }
+  assert.throws(() => record.add('notification-sent', {at: ''}), {code: 'missing-key', path: 'at'});
+  assert.equal(record.toJson(), before);
+  const id = record.add('notification-sent', {at: null});
+  record.erase(id, 'Wrong child', {'recorded-by': undefined, 'x-own': undefined});
+  assert.equal(JSON.parse(record.toJson()).events.at(-1).erases, id);
+});
+
 test('erasing changes the record, but not its own members or an earlier result', async () => {
   const record = await incident();
   const own = {tags: [], team: null};

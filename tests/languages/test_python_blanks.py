@@ -50,5 +50,25 @@ class Dates(BlankTest):
                          ['2026-03-30', '2026-03-02'])
 
 
+class Erasures(BlankTest):
+    def setUp(self):
+        self.case = AREA.create('concern')
+        self.case.add('facts', sexual_abuse=True, x_note='A neighbour rang')
+
+    def test_an_empty_scope_erases_nothing(self):
+        before = self.case.to_json()
+        for name in ('only', 'only-replaced'):
+            for empty in (None, '', [], [None], float('nan')):
+                with self.subTest(name=name, empty=empty):
+                    self.assert_rejected(name, self.case.erase, 'e1', 'Names a neighbour', {name: empty})
+            self.assert_rejected(name, request, self.case, type='erased', corrects='e1', reason='Names a neighbour',
+                                 fields={name: None})
+        self.assertEqual(self.case.to_json(), before)
+
+    def test_another_null_is_still_ignored(self):
+        answer = request(self.case, type='erased', corrects='e1', reason='Wrong child', fields={'recorded-by': None})
+        self.assertEqual([event['type'] for event in answer['record']['events']], ['erased', 'erased'])
+
+
 if __name__ == '__main__':
     unittest.main()

@@ -143,6 +143,14 @@ class Records(unittest.TestCase):
         self.assertEqual((record.find_extra('x-own'), record.events[2]['x-own'], record.find_extra('x-other')),
                          (own, own, None))
 
+    def test_an_empty_list_of_fields_erases_nothing(self):
+        record = make_incident()
+        for name in ('only', 'only-replaced'):
+            for empty in (None, float('nan'), []):
+                with self.assertRaises(GLib.Error) as caught:
+                    record.erase('e2', 'Names a neighbour', {name: empty})
+                self.assertEqual((caught.exception.path, record.revision), (name, 2))
+
     def test_own_values_come_back_exactly(self):
         for value in (3.0, -0.0, 1e300, 2**63, -10**30, [None], '', {'z': [None, 3.0], 'pence': 1.5}):
             record = LEEDS.create('concern')
