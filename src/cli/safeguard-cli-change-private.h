@@ -63,11 +63,6 @@ gboolean safeguard_cli_is_task_open (JsonObject *answer, JsonObject *task);
 guint safeguard_cli_number_tasks (JsonObject *answer);
 /* The checklist item with that number. (transfer none) (nullable) */
 JsonObject *safeguard_cli_find_task (JsonObject *answer, guint64 number);
-/* Whether @number is a position that @last_event has just moved, and @task has a deadline. */
-gboolean safeguard_cli_is_position_unsafe (JsonObject *answer,
-                                           JsonObject *task,
-                                           guint64 number,
-                                           const char *last_event);
 /* Whether @words give a field that only @task's own event requires, such as the amount paid. */
 gboolean safeguard_cli_implies_own_event (JsonObject *answer, JsonObject *task, char **words);
 /* A line for each way in which @task can turn out, or NULL if there is only one. (transfer full) */

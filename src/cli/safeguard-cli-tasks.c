@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+/* A smaller number could be taken for a position in a list, which changes as tasks are done. */
 #define MIN_NUMBER 100
 #define MIN_LONG_NUMBER 100000000
 
@@ -129,49 +130,10 @@ safeguard_cli_number_tasks (JsonObject *answer)
   return g_hash_table_size (numbers);
 }
 
-/* Counts the summary's tasks from 1, and then the rest of the checklist. */
-static JsonObject *
-find_by_position (JsonObject *answer, GHashTable *numbers, guint64 position)
-{
-  JsonObject *summary = safeguard_json_object (answer, "summary");
-  guint n_steps = safeguard_json_length (summary, "steps");
-  g_autoptr (GHashTable) counted = g_hash_table_new (g_str_hash, g_str_equal);
-
-  for (guint i = 0; i < n_steps + safeguard_json_length (answer, "checklist"); i++)
-    {
-      const char *id
-          = i < n_steps
-                ? safeguard_json_text (safeguard_json_element (summary, "steps", i), "checklist_id")
-                : safeguard_json_text (safeguard_json_element (answer, "checklist", i - n_steps),
-                                       "id");
-
-      if (safeguard_cli_get_task_number (numbers, id) != 0
-          && g_hash_table_add (counted, (gpointer)id) && g_hash_table_size (counted) == position)
-        return find_item (answer, id);
-    }
-
-  return NULL;
-}
-
-gboolean
-safeguard_cli_is_position_unsafe (JsonObject *answer,
-                                  JsonObject *task,
-                                  guint64 number,
-                                  const char *last_event)
-{
-  return number > 1 && number < MIN_NUMBER && safeguard_json_text (task, "due") != NULL
-         && !safeguard_json_boolean (task, "suggested")
-         && safeguard_json_find (answer, "checklist", "ended_by", last_event) != NULL;
-}
-
 JsonObject *
 safeguard_cli_find_task (JsonObject *answer, guint64 number)
 {
   g_autoptr (GHashTable) numbers = safeguard_cli_index_tasks (answer);
-
-  /* Scripts written for version 1.5 give a position. No list prints one. */
-  if (number < MIN_NUMBER)
-    return find_by_position (answer, numbers, number);
 
   for (guint i = 0; i < safeguard_json_length (answer, "checklist"); i++)
     {

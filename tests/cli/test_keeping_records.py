@@ -169,20 +169,15 @@ class Numbers(RecordTest):
             self.assert_misused(('add', 'r.json', numbers.pop(school)), 'no open task')
         self.assertEqual(self.returns(), numbers)
 
-    def test_a_position_still_works(self):
-        self.new('concern', 'facts record-keeper=teacher abuse=yes immediate-danger=no')
-        self.add('2')
-        self.assertEqual(self.events()[-1]['step'], 'tell-lead@e1')
-
-    def test_counting_down_one_list_meets_no_deadline_by_accident(self):
-        self.new('incident', 'authority-aware', 'notification-sent',
-                 'facts child-seriously-harmed=yes in-area=yes abuse-or-neglect-known-or-suspected=yes')
-        self.add('1')
-        steps = self.answer('show', 'r.json')['summary']['steps']
-        position = str([step['checklist_id'] for step in steps].index('rapid-review-sent') + 1)
-        self.assert_misused(('add', 'r.json', position), 'rapid-review-sent')
-        self.add(position + ' rapid-review-sent')
-        self.assertEqual(self.events()[-1]['type'], 'rapid-review-sent')
+    def test_repeating_a_command_records_no_other_task(self):
+        self.new('incident', 'authority-aware', 'facts child-seriously-harmed=yes in-area=yes '
+                 'abuse-or-neglect-known-or-suspected=yes immediate-danger=no')
+        for words in (['1'], ['2'], ['2', 'notification-sent']):
+            self.assert_misused(('add', 'r.json', *words), 'Name the event')
+        number = self.number_of('notification-sent')[0]
+        self.add(f'{number} notification-sent')
+        self.assert_misused(('add', 'r.json', number, 'notification-sent'), 'no open task')
+        self.assertEqual([event['type'] for event in self.events()], ['authority-aware', 'facts', 'notification-sent'])
 
     def test_an_earlier_years_contribution_is_chased(self):
         self.new('fund', 'pledged from=police pence=£2,000 at=2025-05-01',
@@ -220,7 +215,7 @@ class Numbers(RecordTest):
         self.new('concern', 'facts record-keeper=teacher', 'note text="He is neglected at home"',
                  'note-reviewed note=e2 neglect=confirmed')
         self.assertEqual(referrals(), [('refer@e2', 'due')])
-        self.add('1')
+        self.add(self.number_of('referral-sent')[0])
         self.assertEqual(referrals(), [('refer@e2', 'done')])
 
     def test_the_checklist_numbers_every_open_task(self):
@@ -254,9 +249,11 @@ class Numbers(RecordTest):
         self.assert_refused(('add', 'r.json', 'step-done'), 'missing-key', '--list')
 
     def test_a_number_cannot_end_danger(self):
-        self.new('concern', 'facts immediate-danger=yes')
-        status, out, _ = self.run_command('add', 'r.json', '1')
-        self.assertEqual((status, out[:3], len(self.events())), (2, '!!!', 1))
+        self.new('concern', 'facts record-keeper=teacher neglect=yes')
+        number = self.number_of('referral-sent')[0]
+        self.add('facts immediate-danger=yes')
+        status, out, _ = self.run_command('add', 'r.json', number)
+        self.assertEqual((status, out[:3], len(self.events())), (2, '!!!', 2))
 
     def test_a_decision_covers_its_report(self):
         self.new('concern', 'facts record-keeper=social-worker neglect=yes', 'referral-received', 'referral-decided',
@@ -442,7 +439,7 @@ class Words(RecordTest):
 
     def test_a_task_takes_pounds(self):
         self.new('fund', 'pledged from=police pounds=100', 'due from=police at=yesterday')
-        self.add('1 pounds=19.99')
+        self.add(re.search(r'\[(\d+)\]', self.text('show', 'r.json'))[1] + ' pounds=19.99')
         self.assertEqual([(event['type'], event['pence']) for event in self.events()[2:]], [('received', 1999)])
 
     def test_the_entries_in_the_readme_work(self):
