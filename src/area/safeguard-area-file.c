@@ -253,9 +253,9 @@ save_to_held (SafeguardAreaRecord *self, SafeguardHeldFile *file, const char *pa
  * Otherwise it changes nothing, and fails with %SAFEGUARD_ERROR_SAVE_CONFLICT. Load the record
  * again with [method@Area.load_file], repeat your change, and save that.
  *
- * Several writers can lose entries on a network drive. An SMB share that cannot replace the file
- * safely gives %SAFEGUARD_ERROR_FILE_UNWRITABLE. So does a drive that may have deleted the old
- * file. The record is then kept beside it as `NAME.unsaved`, which the error names.
+ * On Linux, replacing a file on an SMB share could lose entries, so that always gives
+ * %SAFEGUARD_ERROR_FILE_UNWRITABLE. So does a drive that may have deleted the old file. The record
+ * is then kept beside it as `NAME.unsaved`, which the error names.
  *
  * The other errors are %SAFEGUARD_ERROR_FILE_UNWRITABLE, which includes giving up on a lock,
  * %SAFEGUARD_ERROR_FILE_UNREADABLE and %SAFEGUARD_ERROR_TOO_LARGE. If the unsaved record reports

@@ -26,13 +26,6 @@ safeguard_output_replace (const SafeguardOutput *output,
 }
 #endif
 
-/* Neither system keeps the old file open while it is replaced on a share. */
-gboolean
-safeguard_output_rehearse (const SafeguardOutput *output, GError **error)
-{
-  return TRUE;
-}
-
 gboolean
 safeguard_output_send (const SafeguardOutput *output, int descriptor, GError **error)
 {

@@ -29,8 +29,6 @@ gboolean safeguard_output_fail_unsaved (const SafeguardOutput *output,
 /* The parts of writing a file that depend on the operating system. Each fails with
  * FILE_UNWRITABLE. */
 
-/* Fails if the drive would not replace the file while it is held. The file is not touched. */
-gboolean safeguard_output_rehearse (const SafeguardOutput *output, GError **error);
 /* Puts the content at @target, which is the path of @output after following symbolic links.
  * @checked is the state of the old file when it was checked, or NULL if there was none. */
 gboolean safeguard_output_replace (const SafeguardOutput *output,

@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "safeguard-drive-private.h"
 #include "safeguard-error-private.h"
 #include "safeguard-file-private.h"
 #include "safeguard-issue-remedy-private.h"
@@ -265,6 +266,23 @@ check_folder (const SafeguardOutput *self, GError **error)
              self->path, "you do not have permission to create files in the folder", NULL, error);
 }
 
+/* To rename over an open file on an SMB share, Linux first deletes or moves that file. Another
+ * writer can then lose its entry, or the whole record. Windows does not keep the old file open. */
+static gboolean
+check_drive (const SafeguardOutput *self, GError **error)
+{
+#ifndef G_OS_WIN32
+  if (safeguard_drive_identify (self->path) == SAFEGUARD_DRIVE_SMB)
+    return safeguard_output_fail (
+        self->path, "this computer cannot safely change a file on an SMB share",
+        "Move the file to a local disk, and try again. For records that a team shares, use a "
+        "database.",
+        error);
+#endif
+
+  return TRUE;
+}
+
 static gboolean
 check (const SafeguardOutput *self, Target *target, GError **error)
 {
@@ -289,7 +307,7 @@ check (const SafeguardOutput *self, Target *target, GError **error)
                                   "Give the name of a file.", error);
   if (!check_folder (self, error))
     return FALSE;
-  if (target->exists && self->is_held && !safeguard_output_rehearse (self, error))
+  if (target->exists && self->is_held && !check_drive (self, error))
     return FALSE;
 
   const char *reason = target->exists && !self->force ? find_reason_to_keep (self, target) : NULL;
