@@ -26,7 +26,6 @@ static struct
 {
   gboolean has_asked, has_ended;
   gboolean is_scripted; /* answers were waiting before the first question */
-  gboolean has_cut_answer;
 } input;
 
 gboolean
@@ -96,40 +95,7 @@ safeguard_cli_print_danger_in_typed (const char *typed)
     safeguard_cli_print_danger_in_note (&safeguard_cli_command, apart, terminal);
 }
 
-/* --- long lines */
-
-/* Returns whether there are any. The start of such a line is kept, because it may report danger. */
-static gboolean
-warn_of_cut_lines (GString *typed)
-{
-  gboolean is_cut = FALSE;
-
-  for (char *line = typed->str, *end; (end = strchr (line, '\n')) != NULL; line = end + 1)
-    {
-      if (end - line < SAFEGUARD_CLI_MAX_TYPED)
-        continue;
-
-      const char *valid_end;
-
-      /* The cut can be inside a character. */
-      if (!g_utf8_validate (line, end - line, &valid_end) && end - valid_end < MAX_CHARACTER_BYTES)
-        memset (line + (valid_end - line), ' ', (gsize)(end - valid_end));
-
-      const char *start = g_utf8_find_next_char (end - CUT_ENDING, NULL);
-      g_autofree char *ending = g_utf8_make_valid (start, end - start);
-      g_autofree char *plain = replace_key_codes (ending, "");
-
-      safeguard_cli_print_line (safeguard_cli_terminal (),
-                                "!!! The terminal may have cut your text after '%s'. If that "
-                                "paragraph had more, enter it separately.",
-                                g_strstrip (plain));
-      is_cut = TRUE;
-    }
-
-  return is_cut;
-}
-
-/* --- one answer */
+/* --- lines */
 
 static gboolean
 has_unfinished_line (const GString *typed)
@@ -184,6 +150,95 @@ read_lines (const char *prompt, AnswerKind kind)
   return g_steal_pointer (&typed);
 }
 
+/* --- long lines */
+
+/* Where the last whole word ends in the part of @line that the terminal is sure to have kept. */
+static const char *
+find_cut (const char *line)
+{
+  const char *limit = line + SAFEGUARD_CLI_MAX_TYPED;
+
+  for (const char *c = limit; c > limit - CUT_ENDING; c--)
+    if (c[-1] == ' ')
+      return c;
+
+  const char *last = g_utf8_find_prev_char (limit - MAX_CHARACTER_BYTES, limit);
+
+  return last != NULL ? last : limit;
+}
+
+static gboolean complete_lines (GString *typed, AnswerKind kind);
+
+/* Asks for what follows @cut. Returns NULL if that cannot be asked, or the user stops.
+ * (transfer full) */
+static GString *
+ask_for_rest (const char *cut, AnswerKind kind)
+{
+  /* The next answer is meant for another question. */
+  if (safeguard_cli_has_waiting_input ())
+    {
+      safeguard_cli_print_line (safeguard_cli_terminal (),
+                                "That answer is not saved, because the terminal may have cut it. "
+                                "Keep each line under %d bytes.",
+                                SAFEGUARD_CLI_MAX_TYPED);
+      input.has_ended = TRUE;
+      input.is_scripted = FALSE;
+      return NULL;
+    }
+
+  const char *start = g_utf8_find_next_char (cut - CUT_ENDING, cut);
+  g_autofree char *ending = start != NULL ? g_utf8_make_valid (start, cut - start) : g_strdup ("");
+  g_autofree char *plain = replace_key_codes (ending, "");
+
+  safeguard_cli_print_line (safeguard_cli_terminal (),
+                            "The terminal may have cut your text after '%s'. Enter the rest of "
+                            "that paragraph.",
+                            g_strstrip (plain));
+  for (;;)
+    {
+      g_autoptr (GString) rest = read_lines ("rest [or a full stop if nothing is missing] ", kind);
+
+      if (rest == NULL)
+        return NULL;
+      /* A spare Enter after a paste is not an answer. */
+      if (rest->str[strspn (rest->str, " \t\n")] != '\0')
+        return complete_lines (rest, kind) ? g_steal_pointer (&rest) : NULL;
+    }
+}
+
+/* Asks for the rest of each line that the terminal may have cut. Returns FALSE if it gets none. */
+static gboolean
+complete_lines (GString *typed, AnswerKind kind)
+{
+  gboolean is_checked = FALSE;
+
+  for (gsize start = 0, end; start < typed->len; start = end + 1)
+    {
+      end = start + strcspn (typed->str + start, "\n");
+      if (end - start < SAFEGUARD_CLI_MAX_TYPED)
+        continue;
+      /* A call to 999 must not wait for the rest. */
+      if (!is_checked)
+        safeguard_cli_print_danger_in_typed (typed->str);
+      is_checked = TRUE;
+
+      gsize cut = (gsize)(find_cut (typed->str + start) - typed->str);
+      g_autoptr (GString) rest = ask_for_rest (typed->str + cut, kind);
+
+      if (rest == NULL)
+        return FALSE;
+      if (g_str_equal (rest->str, ".\n"))
+        continue;
+      g_string_erase (typed, (gssize)cut, (gssize)(end + 1 - cut));
+      g_string_insert (typed, (gssize)cut, rest->str);
+      end = cut + rest->len - 1;
+    }
+
+  return TRUE;
+}
+
+/* --- prompts */
+
 /* (transfer full) (nullable) */
 static char *
 read_answer (const char *prompt, gboolean is_free_text)
@@ -200,17 +255,13 @@ read_answer (const char *prompt, gboolean is_free_text)
                                       : ANSWER_TEXT;
       g_autoptr (GString) typed = read_lines (prompt, kind);
 
-      if (typed == NULL)
+      if (typed == NULL || !complete_lines (typed, kind))
         return NULL;
 
-      gboolean is_cut = warn_of_cut_lines (typed);
       char *answer = decode (typed->str, kind);
 
       if (answer != NULL)
-        {
-          input.has_cut_answer = input.has_cut_answer || is_cut;
-          return g_strstrip (answer);
-        }
+        return g_strstrip (answer);
       safeguard_cli_print_danger_in_typed (typed->str);
       safeguard_cli_print_line (safeguard_cli_terminal (),
                                 "That answer is not saved. It has a character that cannot be read, "
@@ -272,9 +323,4 @@ safeguard_cli_finish_prompts (void)
   /* A script's remaining answers are for its next command. */
   if (!input.is_scripted)
     discard_unread_input ();
-  /* The first warning has scrolled away. */
-  if (input.has_cut_answer)
-    safeguard_cli_print_line (
-        safeguard_cli_terminal (),
-        "!!! The end of a long paragraph may not be saved. Check it, and add the rest.");
 }

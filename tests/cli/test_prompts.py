@@ -153,8 +153,34 @@ class Lines(PromptTest):
         terminal = self.start_note()
         shown = terminal.answer(('text', 'é' * 2100))
         self.assertRegex(shown, "may have cut your text after 'é+'")
+        terminal.answer(('rest', 'é' * 53), ('from-child', '.'))
+        self.assertEqual(self.stored('text'), [('é' * 2100,)])
+
+    def test_the_rest_of_a_long_paragraph_is_asked_for(self):
+        text = ' '.join(f'word{n}' for n in range(1200)) + ' Then she said that dad hits her.'
+        terminal = self.start_note()
+        shown = terminal.answer(('text', text))
+        for _cut in range(len(text) // 4095):
+            rest = text.split(re.search("after '(.*)'", shown)[1] + ' ')[1]
+            shown = terminal.answer(('rest', ''), ('rest', rest))
         terminal.answer(('from-child', '.'))
-        self.assertEqual(self.stored('text'), [('é' * 2047,)])
+        self.assertEqual(self.stored('text'), [(text,)])
+
+    def test_a_paragraph_that_just_fits(self):
+        text = 'Quiet today. ' * 314 + 'Quiet, again.'
+        self.start_note().answer(('text', text), ('rest', '.'), ('from-child', '.'))
+        self.assertEqual((len(text), self.stored('text')), (4095, [(text,)]))
+
+    def test_danger_does_not_wait_for_the_rest_and_half_is_not_saved(self):
+        terminal = self.start_note()
+        self.assertIn('999', terminal.answer(('text', OVERDOSE + ' The café staff saw nothing.' * 170)))
+        terminal.finish(END_OF_INPUT)
+        self.assertEqual((terminal.process.returncode, self.stored('text')), (1, []))
+
+    def test_a_script_cannot_save_half_a_paragraph(self):
+        terminal = self.add()
+        self.assertIn(NOT_SAVED, terminal.finish('note\r\r' + 'Quiet today. ' * 315 + '\r.\r'))
+        self.assertEqual((terminal.process.returncode, self.stored('text'), terminal.take_unread()), (1, [], ''))
 
     def test_the_end_of_input_after_some_text_ends_only_that_answer(self):
         terminal = self.start_note()
@@ -255,13 +281,6 @@ class UnreadInput(PromptTest):
 
     def test_a_command_that_asks_nothing_leaves_it(self):
         self.assertEqual(Terminal(self, 'show', 'r.json', ahead='ls\r').take_unread(), 'ls\n')
-
-    def test_the_last_screen_has_the_warning_about_a_cut_and_any_danger(self):
-        terminal = self.start_note()
-        terminal.answer(('text', OVERDOSE + ' The café staff saw nothing.' * 170), ('from-child', '.'))
-        screen = '\n'.join(terminal.shown.splitlines()[-23:])
-        self.assertIn('long paragraph may not be saved', screen)
-        self.assertIn('IMMEDIATE DANGER', screen)
 
 
 if __name__ == '__main__':

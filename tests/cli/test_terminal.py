@@ -188,17 +188,11 @@ class Terminal(CommandTest):
         self.assertEqual(entry['text'], 'He was quiet today.')
         self.assertIn('from-child', entry)
 
-    def test_a_line_that_the_terminal_cuts_is_kept_with_a_warning(self):
-        start = 'He is not breathing. ' + 'word ' * 900
-        shown = self.converse(('add', 'c1.json'), ('Step', 'note\n'), ('at', '\n'), ('text', start + '\n'),
-                              ('from-child', '.\n'))
-        self.assertEqual(self.read_entries()[-1]['text'], start[:4095].strip())
-        self.assertRegex(shown.split('from-child')[0], r'(?s)!!! The terminal may have cut.*999')
-
-    def test_a_later_line_can_be_cut_too(self):
-        shown = self.converse(('add', 'c1.json'), ('Step', 'note\n'), ('at', '\n'),
-                              ('text', 'A visit\n' + 'word ' * 900 + '\n'), ('from-child', '.\n'))
-        self.assertEqual(shown.count('!!! The terminal may have cut'), 1)
+    def test_a_later_line_of_a_paste_can_be_cut(self):
+        self.converse(('add', 'c1.json'), ('Step', 'note\n'), ('at', '\n'),
+                      ('text', 'A visit\n' + 'word ' * 900 + '\nHome at six\n'), ('rest', 'and the end\n'),
+                      ('from-child', '.\n'))
+        self.assertEqual(self.read_entries()[-1]['text'], 'A visit\n' + 'word ' * 819 + 'and the end\nHome at six')
 
     def test_finding_danger_is_not_called_ruling_it_out(self):
         self.text('add', 'c1.json', 'facts', 'immediate-danger=no')
