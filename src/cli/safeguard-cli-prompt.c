@@ -244,7 +244,10 @@ static char *
 read_answer (const char *prompt, gboolean is_free_text)
 {
   if (!input.has_asked)
-    input.is_scripted = safeguard_cli_has_waiting_input ();
+    {
+      safeguard_cli_prepare_terminal ();
+      input.is_scripted = safeguard_cli_has_waiting_input ();
+    }
   input.has_asked = TRUE;
   for (;;)
     {
@@ -323,4 +326,5 @@ safeguard_cli_finish_prompts (void)
   /* A script's remaining answers are for its next command. */
   if (!input.is_scripted)
     discard_unread_input ();
+  safeguard_cli_restore_terminal ();
 }

@@ -24,6 +24,9 @@ gboolean safeguard_cli_is_reader_gone (void);
 /* The number of columns in the terminal that @stream goes to, or 0 if that is not known. Its
  * height is given in the same way in @n_rows, which may be NULL. */
 guint safeguard_cli_measure_terminal (FILE *stream, guint *n_rows);
+/* Call these before the first question and after the last. They change the terminal's settings. */
+void safeguard_cli_prepare_terminal (void);
+void safeguard_cli_restore_terminal (void);
 /* Waits for a line at the terminal, and appends it. It has no newline if the input ended first. */
 void safeguard_cli_take_line (GString *text);
 /* Whether a line that was typed at the terminal has not been read yet. */

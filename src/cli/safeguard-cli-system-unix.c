@@ -112,6 +112,39 @@ safeguard_cli_measure_terminal (FILE *stream, guint *n_rows)
   return size.ws_col;
 }
 
+/* Unless the terminal knows that its input is UTF-8, Backspace erases only the last byte of "£". */
+static gboolean has_set_utf8;
+
+/* Returns whether it changed the setting. */
+static gboolean
+set_utf8_input (gboolean is_utf8)
+{
+#ifdef IUTF8
+  struct termios modes;
+
+  if (tcgetattr (STDIN_FILENO, &modes) == 0 && ((modes.c_iflag & IUTF8) != 0) != is_utf8)
+    {
+      modes.c_iflag ^= IUTF8;
+      return tcsetattr (STDIN_FILENO, TCSANOW, &modes) == 0;
+    }
+#endif
+
+  return FALSE;
+}
+
+void
+safeguard_cli_prepare_terminal (void)
+{
+  has_set_utf8 = g_get_charset (NULL) && set_utf8_input (TRUE);
+}
+
+void
+safeguard_cli_restore_terminal (void)
+{
+  if (has_set_utf8)
+    set_utf8_input (FALSE);
+}
+
 void
 safeguard_cli_take_line (GString *text)
 {

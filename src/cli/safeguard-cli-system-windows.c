@@ -19,6 +19,7 @@
 #define END_OF_INPUT 0x1a
 /* A paste can arrive in parts, so wait this long for each. */
 #define PASTE_PAUSE_MS 100
+#define MAX_PATH_LENGTH 32767
 
 static UINT encoding_before;
 
@@ -152,6 +153,31 @@ safeguard_cli_measure_terminal (FILE *stream, guint *n_rows)
 }
 
 /* --- typed input. It is read as UTF-16, because the console's code page lacks most characters. */
+
+/* The console keeps each program's lines for the Up key, even after the program ends. This turns
+ * that off for this program alone. SetConsoleHistoryInfo() would empty the shell's history too. */
+void
+safeguard_cli_prepare_terminal (void)
+{
+  typedef BOOL (WINAPI * SetHistorySize) (DWORD, wchar_t *);
+  /* Not every compiler's headers declare it. */
+  SetHistorySize set_size = (SetHistorySize)(GCallback)GetProcAddress (
+      GetModuleHandleW (L"kernel32.dll"), "SetConsoleNumberOfCommandsW");
+  g_autofree wchar_t *path = g_new0 (wchar_t, MAX_PATH_LENGTH + 1);
+
+  if (set_size == NULL || GetModuleFileNameW (NULL, path, MAX_PATH_LENGTH) == 0)
+    return;
+
+  wchar_t *slash = wcsrchr (path, L'\\');
+
+  set_size (0, slash != NULL ? slash + 1 : path);
+}
+
+/* No other program uses this one's history, so it stays off. */
+void
+safeguard_cli_restore_terminal (void)
+{
+}
 
 /* Appends @units as UTF-8, and replaces any half of a surrogate pair. */
 static void

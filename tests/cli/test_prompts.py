@@ -34,6 +34,7 @@ class Terminal:
         test.addCleanup(os.close, self.keyboard)
         test.addCleanup(os.close, self.device)
         fcntl.ioctl(self.device, termios.TIOCSWINSZ, struct.pack('HHHH', 24, 80, 0, 0))
+        self.modes = termios.tcgetattr(self.device)
         os.write(self.keyboard, encode(ahead))
         self.start(*arguments, stdout=stdout)
         self.read(stops_at_prompt=not ahead)
@@ -142,6 +143,12 @@ class KeyCodes(PromptTest):
     def test_a_script_has_them_removed_from_its_text(self):
         self.add(ahead='note\r\rA \x1b[1mbruise\x1b[0m.\r\r1\r.\r')
         self.assertEqual(self.stored('text', 'reporter'), [('A bruise.', 'teacher')])
+
+    def test_backspace_erases_a_whole_character(self):
+        terminal = self.start_note()
+        terminal.answer(('text', 'She is £\x7f3 and’\x7f quiet.'), ('from-child', '.'))
+        self.assertEqual(self.stored('text'), [('She is 3 and quiet.',)])
+        self.assertEqual(termios.tcgetattr(terminal.device), terminal.modes)
 
     def test_other_odd_characters_do_not_lose_a_note(self):
         self.start_note().answer(('text', 'Zoë\towes £5.\0Her step\x1efather has \udca32.'), ('from-child', '.'))
