@@ -6,6 +6,7 @@
 
 #include "safeguard-cli-day-private.h"
 #include "safeguard-cli-json-private.h"
+#include "safeguard-cli-save-private.h"
 #include "safeguard-file-whole-private.h"
 #include "safeguard-fund-text-private.h"
 #include "safeguard-held-file-private.h"
@@ -382,7 +383,11 @@ change_file (JsonObject *self, SafeguardCommand *command, GBytes **seen, GError 
   char *text = g_strconcat (safeguard_json_text (answer, "record_text"), "\n", NULL);
   g_autoptr (GBytes) after = g_bytes_new_take (text, strlen (text));
 
-  return safeguard_held_file_replace (file, after, error) ? g_steal_pointer (&answer) : NULL;
+  if (!safeguard_held_file_replace (file, after, error))
+    return NULL;
+  safeguard_cli_note_change_saved ();
+
+  return g_steal_pointer (&answer);
 }
 
 JsonObject *

@@ -13,3 +13,5 @@ gboolean safeguard_cli_wants_record_tables (void);
 int safeguard_command_show_record_tables (SafeguardCommand *command);
 /* Where the library puts the tables while that function runs. Otherwise NULL. */
 GPtrArray *safeguard_cli_peek_record_tables (void);
+/* Prints the summary of a record's @answer on standard error, if it reports danger. */
+void safeguard_cli_print_danger_on_stderr (JsonObject *answer);

@@ -201,20 +201,25 @@ print_text (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 
 /* --- for programs */
 
+void
+safeguard_cli_print_danger_on_stderr (JsonObject *answer)
+{
+  SafeguardPage page;
+
+  if (!safeguard_json_boolean (safeguard_json_object (answer, "summary"), "danger"))
+    return;
+  safeguard_page_open (&page, stderr);
+  safeguard_cli_print_summary (answer, &page);
+  safeguard_page_close (&page, stderr);
+}
+
 /* Danger must be seen even when the output goes to a file. */
 static int
 print_csv (JsonObject *answer)
 {
   guint position = 0;
 
-  if (safeguard_json_boolean (safeguard_json_object (answer, "summary"), "danger"))
-    {
-      SafeguardPage page;
-
-      safeguard_page_open (&page, stderr);
-      safeguard_cli_print_summary (answer, &page);
-      safeguard_page_close (&page, stderr);
-    }
+  safeguard_cli_print_danger_on_stderr (answer);
   while (!is_chosen (tables->pdata[position]))
     position++;
 

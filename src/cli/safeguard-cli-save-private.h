@@ -59,6 +59,10 @@ gboolean safeguard_cli_save_text (const SafeguardCommand *command,
 /* Reports that the workbook for @path could not be made, and what to do. Returns FALSE. */
 gboolean safeguard_cli_explain_no_workbook (const char *path, const GError *cause, GError **error);
 
+/* Notes that a record was created or changed, so that a later failure can say so. */
+void safeguard_cli_note_change_saved (void);
+gboolean safeguard_cli_was_change_saved (void);
+
 /* Warns on standard error if the drive will not let the new file at @path be changed. */
 void safeguard_cli_warn_if_unchangeable (const char *path);
 

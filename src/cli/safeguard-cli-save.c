@@ -334,6 +334,20 @@ safeguard_cli_save_text (const SafeguardCommand *command,
   return safeguard_cli_save (command, path, content, audience, error);
 }
 
+static gboolean was_change_saved;
+
+void
+safeguard_cli_note_change_saved (void)
+{
+  was_change_saved = TRUE;
+}
+
+gboolean
+safeguard_cli_was_change_saved (void)
+{
+  return was_change_saved;
+}
+
 void
 safeguard_cli_warn_if_unchangeable (const char *path)
 {

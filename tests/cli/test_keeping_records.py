@@ -312,6 +312,20 @@ class Changes(RecordTest):
             self.assertEqual(self.events(), [])
             self.assertEqual(b'Marker' in (self.folder / 'r.json').read_bytes(), is_kept)
 
+    def test_a_change_that_cannot_be_printed_says_that_it_was_saved(self):
+        def run_unread(*words):
+            reader, writer = os.pipe()
+            os.close(reader)
+            with open(writer, 'wb') as closed:
+                return subprocess.run([PROGRAM, *words], cwd=self.folder, stdout=closed, stderr=subprocess.PIPE,
+                                      text=True, check=False).stderr
+
+        self.assertIn('was saved', run_unread('new', 'concern', 'r.json', '--area', 'leeds'))
+        self.assertIn('was saved', run_unread('add', 'r.json', 'child-seen', '--json'))
+        self.assertRegex(run_unread('add', 'r.json', 'facts', 'immediate-danger=yes'), '(?s)999.*was saved')
+        self.assertNotIn('was saved', run_unread('add', 'r.json', 'child-seen', 'at=never'))
+        self.assertEqual(len(self.events()), 2)
+
     def test_commands_at_once_lose_nothing(self):
         with concurrent.futures.ThreadPoolExecutor(8) as pool:
             made = pool.map(lambda _: self.run_command('new', 'concern', 'r.json', '--area', 'leeds')[0], range(4))
