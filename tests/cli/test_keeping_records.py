@@ -312,6 +312,22 @@ class Changes(RecordTest):
             self.assertEqual(self.events(), [])
             self.assertEqual(b'Marker' in (self.folder / 'r.json').read_bytes(), is_kept)
 
+    def test_erasing_names_the_copies_that_it_cannot_reach(self):
+        self.new('concern', 'note text=Marker')
+        record = self.folder / 'r.json'
+        inode = record.stat().st_ino
+        (self.folder / 'backup').mkdir()
+        for name in ('linked.json', 'backup/r.json'):
+            os.link(record, self.folder / name)
+        for name in ('r.json.unsaved', 'r.json.3.unsaved', 'other.json.unsaved'):
+            self.file(name, record.read_bytes())
+        self.assert_refused(('correct', 'r.json', 'e9', '--erase', '--reason', 'Wrong child'), 'unknown-entry')
+        status, _, err = self.run_command('correct', 'r.json', 'e1', '--erase', '--reason', 'Wrong child')
+        self.assertEqual((status, self.events()), (1, []))
+        self.assertCountEqual(re.findall(r'\./(\S+)', err), ['linked.json', 'r.json.unsaved', 'r.json.3.unsaved'])
+        self.assertRegex(err, f'1 hard link elsewhere.*-inum {inode}')
+        self.assertEqual(sum(b'Marker' in path.read_bytes() for path in self.folder.rglob('*.json*')), 5)
+
     def test_a_change_that_cannot_be_printed_says_that_it_was_saved(self):
         def run_unread(*words):
             reader, writer = os.pipe()

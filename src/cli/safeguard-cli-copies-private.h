@@ -1,0 +1,9 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Finds the copies of a record's file that an erasure cannot reach. It never deletes one. */
+#pragma once
+
+#include <glib/gstdio.h>
+
+/* Names each on standard error, and returns whether there are any. @before is the state of the file
+ * at @path before the erasure replaced it. */
+gboolean safeguard_cli_report_copies (const char *path, const GStatBuf *before);
