@@ -17,7 +17,7 @@ typedef enum
 /* What to do with a workbook's hidden rows and sheets. */
 typedef enum
 {
-  SAFEGUARD_HIDDEN_NOT_SAID, /* they are read, with a warning */
+  SAFEGUARD_HIDDEN_NOT_SAID, /* the import asks */
   SAFEGUARD_HIDDEN_READ,
   SAFEGUARD_HIDDEN_LEAVE_OUT,
 } SafeguardHidden;
@@ -73,6 +73,7 @@ struct _SafeguardFundMapping
   GArray *identity; /* of guint: the columns that identify a row. Empty means all */
   GPtrArray *rules; /* of SafeguardMappingRule */
   gboolean leaves_out_the_rest;
+  const char **accepted, **left_out; /* the names of doubtful rows, or NULL */
 };
 
 /* From @root, a node of @document. */

@@ -67,6 +67,8 @@ safeguard_fund_mapping_finalize (GObject *object)
   g_free (self->source);
   g_free (self->sheet);
   g_free (self->date_format);
+  g_free (self->accepted);
+  g_free (self->left_out);
 
   G_OBJECT_CLASS (safeguard_fund_mapping_parent_class)->finalize (object);
 }
@@ -368,6 +370,8 @@ compile_head (SafeguardFundMapping *self, const SafeguardNode *root, SafeguardIs
   self->says_sign = safeguard_node_get (root, "money-in") != NULL;
   self->in_is_negative = read_choice (root, "money-in", signs, log) == 1;
   self->leaves_out_the_rest = read_choice (root, "otherwise", otherwise, log) == 1;
+  self->accepted = safeguard_node_as_texts (safeguard_node_get (root, "accept"), log);
+  self->left_out = safeguard_node_as_texts (safeguard_node_get (root, "leave-out"), log);
   safeguard_node_as_integer (safeguard_node_get (root, "skip"), 0, 1000, log, &self->skip);
   self->date_format
       = g_strdup (format != NULL ? safeguard_node_as_text (format, log) : "YYYY-MM-DD");

@@ -224,6 +224,7 @@ read_rows (SafeguardMappedExtract *self, GError **error)
       g_array_append_val (self->rows, mapped);
     }
   safeguard_mapped_extract_settle_total (self);
+  safeguard_mapped_extract_mark_doubts (self);
   settle_refunds (self);
   safeguard_mapped_extract_explain_display (self);
   SAFEGUARD_ARRAY_FOREACH (SafeguardMappedRow, row, self->rows)

@@ -210,6 +210,9 @@ try_sheet (Choice *self, SafeguardWorkbook *workbook, SafeguardSheet *sheet, GEr
       self->chosen->name = g_strdup (sheet->name);
       g_clear_pointer (&self->chosen->display, safeguard_sheet_display_unref);
       self->chosen->display = safeguard_sheet_display_ref (sheet->display);
+      g_clear_pointer (&self->chosen->formatting, safeguard_formatting_unref);
+      if (sheet->formatting != NULL)
+        self->chosen->formatting = safeguard_formatting_ref (sheet->formatting);
     }
 
   return TRUE;
@@ -278,7 +281,7 @@ safeguard_fund_mapping_read_workbook (const SafeguardFundMapping *self,
 {
   gboolean is_old = is_old_workbook (bytes);
   g_autoptr (SafeguardWorkbook) workbook
-      = is_old ? NULL : safeguard_workbook_open (name, bytes, NULL, NULL, error);
+      = is_old ? NULL : safeguard_workbook_open_formatted (name, bytes, error);
   g_autoptr (GPtrArray) old = is_old ? read_old_workbook (name, bytes, error) : NULL;
   const GPtrArray *sheets = workbook != NULL ? safeguard_workbook_get_sheets (workbook) : old;
   g_autoptr (GPtrArray) all = g_ptr_array_new ();
@@ -307,6 +310,9 @@ safeguard_fund_mapping_read_workbook (const SafeguardFundMapping *self,
     ask_which (name, "the workbook does not have the sheet to import. Its sheets are", all, error);
   else if (fitting->len > 1)
     ask_which (name, "several sheets have the mapping's columns:", fitting, error);
+  else if (fitting->len == 1 && chosen->display->is_hidden && self->sheet == NULL
+           && self->hidden == SAFEGUARD_HIDDEN_NOT_SAID)
+    ask_which (name, "only a hidden sheet has the mapping's columns:", fitting, error);
   else
     return write_as_csv (self, best, error);
 
@@ -318,6 +324,7 @@ safeguard_mapped_sheet_clear (SafeguardMappedSheet *self)
 {
   g_clear_pointer (&self->name, g_free);
   g_clear_pointer (&self->display, safeguard_sheet_display_unref);
+  g_clear_pointer (&self->formatting, safeguard_formatting_unref);
   g_clear_pointer (&self->incomplete, g_ptr_array_unref);
   g_clear_pointer (&self->left_out, g_ptr_array_unref);
 }

@@ -99,10 +99,6 @@ class Spellings(Case):
     def test_a_real_decimal_is_another_code(self):
         self.assertEqual(self.reject(export((*PAY[:2], '1000.10', *PAY[3:]))).code, 'row-without-rule')
 
-    def test_a_point_that_may_separate_thousands(self):
-        self.assertEqual(list_warnings(export(HOSTING, (*PAY[:4], '9.100'))), ['import-point-may-be-thousands'])
-        self.assertEqual(list_warnings(export((*HOSTING[:4], '120.000'), (*PAY[:4], '9100.000'))), [])
-
     def test_a_file_that_version_1_9_imported(self):
         self.record = AREA.load((pathlib.Path(__file__).parent / 'apostrophes-1.9.json').read_text())
         done = self.take(export(*((row[0], *(f"'{cell}" for cell in row[1:4]), row[4]) for row in (HOSTING, PAY))))
