@@ -377,6 +377,8 @@ interface Events extends
   Record<'risk-assessed', Record<'by' | 'reason' | 'risk', 'text'> & Record<'concerns', 'list'> & Record<'review-on',
     'date'>>,
   Record<'risk-reviewed', Record<'by' | 'progress' | 'reason' | 'risk', 'text'> & Record<'review-on', 'date'>>,
+  Record<'rows-missing', Record<'checked', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']> &
+    Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source', 'any'>>,
   Record<'school-notified', Record<'by' | 'reason', 'text'> & Record<'children', 'integer'>>,
   Record<'section-47-enquiry-completed', Record<'approved-by' | 'by' | 'reason', 'text'> & Record<'conference' |
     'warning-lifted', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']> & Record<'covers',

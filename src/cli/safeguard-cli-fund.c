@@ -322,7 +322,7 @@ const SafeguardCliVerb safeguard_cli_fund_statement = {
                "reserve-added, reserve-drawn, carried-forward, corrected, entry, period-locked,\n"
                "price-index, uplift-agreed, contributions-discussed, contributions-agreed,\n"
                "budget-proposed, cut-notified, contribution-requested, review-started,\n"
-               "review-ended and shares-pledged. Amounts are in whole pence.\n\n"
+               "review-ended, shares-pledged and rows-missing. Amounts are in whole pence.\n\n"
                "FILE can also be a stored record, which names its own area.\n\n"
                "Examples:\n"
                "  safeguard fund statement --policy stockport --year 2017-18 \\\n"

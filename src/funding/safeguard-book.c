@@ -520,6 +520,8 @@ take_other (SafeguardBook *self, SafeguardFundAct *act, GError **error)
         self->renewed = self->renewed || act->type == SAFEGUARD_FUND_CONTRIBUTIONS_AGREED;
         return TRUE;
       }
+    case SAFEGUARD_FUND_ROWS_MISSING:
+      return TRUE;
     case SAFEGUARD_FUND_BUDGET_PROPOSED:
     case SAFEGUARD_FUND_CUT_NOTIFIED:
     case SAFEGUARD_FUND_CONTRIBUTION_REQUESTED:

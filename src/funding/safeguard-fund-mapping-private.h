@@ -73,6 +73,7 @@ struct _SafeguardFundMapping
   GArray *identity; /* of guint: the columns that identify a row. Empty means all */
   GPtrArray *rules; /* of SafeguardMappingRule */
   gboolean leaves_out_the_rest;
+  gboolean is_partial;               /* an extract need not have every row for its dates */
   const char **accepted, **left_out; /* the names of doubtful rows, or NULL */
 };
 

@@ -370,6 +370,7 @@ compile_head (SafeguardFundMapping *self, const SafeguardNode *root, SafeguardIs
   self->says_sign = safeguard_node_get (root, "money-in") != NULL;
   self->in_is_negative = read_choice (root, "money-in", signs, log) == 1;
   self->leaves_out_the_rest = read_choice (root, "otherwise", otherwise, log) == 1;
+  safeguard_node_as_boolean (safeguard_node_get (root, "partial"), log, &self->is_partial);
   self->accepted = safeguard_node_as_texts (safeguard_node_get (root, "accept"), log);
   self->left_out = safeguard_node_as_texts (safeguard_node_get (root, "leave-out"), log);
   safeguard_node_as_integer (safeguard_node_get (root, "skip"), 0, 1000, log, &self->skip);

@@ -44,6 +44,7 @@ typedef enum
   SAFEGUARD_FUND_REVIEW_STARTED,
   SAFEGUARD_FUND_REVIEW_ENDED,
   SAFEGUARD_FUND_SHARES_PLEDGED,
+  SAFEGUARD_FUND_ROWS_MISSING,
   SAFEGUARD_FUND_N_TYPES,
 } SafeguardFundType;
 
@@ -121,6 +122,8 @@ typedef struct
   SafeguardFundAnswer replaces, from_balance;
   gboolean is_none_paid; /* a release of nothing: no payment so far was for the commitment */
   char **may_replace;    /* the ids of imported rows that this may be a new version of; or NULL */
+  char *
+      *missing; /* the ids of imported rows that a later extract left out, until they are checked */
   guint note_hash, source_hash; /* for finding duplicates; 0 if there is none */
   gboolean note_has_number;
   GArray *shares;   /* of SafeguardPledgedShare; or NULL */

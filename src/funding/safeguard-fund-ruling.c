@@ -138,6 +138,7 @@ safeguard_fund_ruling_new (SafeguardFunding *funding,
   safeguard_book_list_reserve_moves (self->book, source);
   safeguard_book_match_releases (self->book, source, year);
   safeguard_fund_ruling_query_changed_rows (self, source);
+  safeguard_fund_ruling_query_missing_rows (self, source);
   safeguard_fund_ruling_query_duplicates (self, source);
   safeguard_fund_ruling_query_commitments (self, source);
   safeguard_fund_ruling_query_returns (self, source);

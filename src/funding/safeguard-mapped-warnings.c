@@ -4,7 +4,6 @@
 #include "safeguard-mapped-private.h"
 
 #include "safeguard-outlook-private.h"
-#include "safeguard-queries-private.h"
 
 #define MAX_LINES 10
 
@@ -34,30 +33,6 @@ report (const char *code, const GPtrArray *rows, guint rule, GPtrArray *findings
 
   g_ptr_array_add (findings, safeguard_finding_new (code, NULL, NULL, "lines", text, "rule", number,
                                                     (char *)NULL));
-}
-
-/* A row of £0.00 is not stored, so only the import can say what it may replace. */
-static void
-report_zeros (const SafeguardMappedExtract *self,
-              const SafeguardChangedRows *changed,
-              const SafeguardBook *book,
-              GPtrArray *findings)
-{
-  SAFEGUARD_ARRAY_FOREACH (const SafeguardMappedRow, row, self->rows)
-    {
-      const GPtrArray *acts = row->pence == 0 ? safeguard_changed_rows_find (changed, row) : NULL;
-
-      for (guint j = 0; acts != NULL && j < acts->len; j++)
-        {
-          const SafeguardFundAct *act = acts->pdata[j];
-          g_autofree char *line = g_strdup_printf ("line %u", row->row->line);
-          g_autofree char *earlier = safeguard_book_describe_row (book, act);
-
-          g_ptr_array_add (findings, safeguard_finding_new ("import-zero-may-replace", NULL, NULL,
-                                                            "lines", line, "earlier", earlier,
-                                                            "replaced", act->id, (char *)NULL));
-        }
-    }
 }
 
 static void
@@ -159,6 +134,4 @@ safeguard_mapped_extract_add_warnings (const SafeguardMappedExtract *self,
     report ("import-has-no-money-in", reversals, 0, findings);
   report ("import-total-left-out", total, 0, findings);
   report ("import-row-retracted", removed, 0, findings);
-  if (fund != NULL)
-    report_zeros (self, changed, fund->book, findings);
 }

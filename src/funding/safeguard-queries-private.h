@@ -17,6 +17,8 @@ void safeguard_fund_ruling_query_commitments (SafeguardFundRuling *self,
                                               const SafeguardBook *source);
 void safeguard_fund_ruling_query_changed_rows (SafeguardFundRuling *self,
                                                const SafeguardBook *source);
+void safeguard_fund_ruling_query_missing_rows (SafeguardFundRuling *self,
+                                               const SafeguardBook *source);
 
 /* Adds a finding for each open commitment that a payment at or after @first_act of the book may
  * have paid. Returns the most that may be counted twice. */
@@ -25,6 +27,9 @@ safeguard_book_match_commitments (const SafeguardBook *self, guint first_act, GP
 /* Adds a finding for each row that one at or after @first_act may replace. */
 void
 safeguard_book_match_changed_rows (const SafeguardBook *self, guint first_act, GPtrArray *findings);
+/* Adds a finding for each row that an act at or after @first_act says is missing. */
+void
+safeguard_book_list_missing_rows (const SafeguardBook *self, guint first_act, GPtrArray *findings);
 /* A table from each id to its act, for the imported rows that still count. (transfer full) */
 GHashTable *safeguard_book_index_rows (const SafeguardBook *self);
 /* The amount of an imported row, after any corrections. It is positive for a refund too. */

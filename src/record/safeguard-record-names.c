@@ -32,7 +32,8 @@ static const struct
      "decided due entry in-kind income-reversed lapsed paid period-locked pledged price-index "
      "received released "
      "reservation-posted reservation-voided reserve-added reserve-drawn reserved review-ended "
-     "review-started shares-pledged signed spent tested undertaken uplift-agreed waived"},
+     "review-started rows-missing shares-pledged signed spent tested undertaken uplift-agreed "
+     "waived"},
     {"audit", "evidence grades moderation returns standards",
      "evidence-received evidence-requested excused moderated opened reminder-sent return-received "
      "return-requested signed-off" RECOMMENDATION_EVENTS},

@@ -14,6 +14,7 @@ import safeguard
 from views import AREA, NOW, Fund
 
 STAGES, EQUAL, CHANGED = 'payments-may-pay-commitment', 'payment-matches-commitment', 'row-may-be-replaced'
+MISSING = 'row-missing'
 MAPPING = {
     'safeguard-mapping': 1, 'source': 'ledger', 'money-in': 'negative', 'identity': ['date', 'reference', 'code'],
     'columns': {'date': 'Date', 'reference': 'Journal', 'code': 'Code', 'amount': 'Amount'},
@@ -211,8 +212,9 @@ class ChangedRows(Case):
                                (('2026-05-20', 'J22', 4300, 460), False), (('2026-05-20', 'J22', 9200, -4_600), False)):
             with self.subTest(new):
                 old, done = self.change(INVOICE, new)
-                self.assertEqual(self.links(), [(*done.added, old)] * is_linked)
-                self.assertEqual(len(done.warnings), is_linked)
+                self.assertEqual(self.links(), [(done.added[0], old)] * is_linked)
+                self.assertEqual([one['missing'] for one in self.ask(MISSING)], [old] * (not is_linked))
+                self.assertEqual(len(done.warnings), 1)
 
     def test_receipts_refunds_and_headings_of_our_own(self):
         for code, pounds, new_code, new_pounds in ((9200, -500, 9300, -500), (9200, -500, 9200, -50),
@@ -258,7 +260,8 @@ class ChangedRows(Case):
 
     def test_a_row_of_zero(self):
         old, done = self.change(INVOICE, ('2026-05-19', 'J22', 4300, '0.00'))
-        self.assertEqual((done.added, done.left_out, self.spent()), ([], 1, 4_810))
+        self.assertEqual((done.left_out, self.spent()), (1, 4_810))
+        self.assertEqual([one['missing'] for one in self.ask(MISSING)], [old])
         self.assertEqual([old in warning for warning in done.warnings], [True])
         zeros = ('2026-05-19', 'J40', 4300, 0), ('2026-05-20', 'J41', 7777, '£0.00'), ('Total', '', '', '0.00')
         self.assertEqual(self.change(INVOICE, INVOICE, *zeros)[1], ([], 3, 3, []))
@@ -272,7 +275,10 @@ class ChangedRows(Case):
             return self.record.import_extract(mapping, export((*INVOICE[:3], *amounts), head='Date,Ref,Code,Out,In'))
 
         take(4_600, '')
-        self.assertEqual([len(take(*amounts).warnings) for amounts in (('0.00', ''), ('0.00', '0.00'))], [1, 1])
+        self.assertEqual(len(take('0.00', '').warnings), 1)
+        self.setUp()
+        take(4_600, '')
+        self.assertEqual(len(take('0.00', '0.00').warnings), 1)
         self.assertRaises(safeguard.Error, take, '', '')
 
     def test_unchanged_exports_are_quiet(self):
@@ -294,7 +300,65 @@ class ChangedRows(Case):
             answers = [subprocess.check_output([os.environ['SAFEGUARD'], *command], cwd=name, input=export(*rows))
                        for rows in ([INVOICE], [RECODED], [(*RECODED[:3], 0)])]
         self.assertEqual([[warning['code'] for warning in json.loads(answer)['warnings']] for answer in answers],
-                         [[], [CHANGED], ['import-zero-may-replace']])
+                         [[], [CHANGED], [MISSING]])
+
+
+class MissingRows(Case):
+    JUNE = '2026-06-10', 'J30', 4100, 700
+
+    def missing(self, on=NOW):
+        return [one['missing'] for one in self.ask(MISSING, on=on)]
+
+    def delete_invoice(self, *new):
+        """Returns the ids of the invoice, and of the event that lists it."""
+        self.setUp()
+        invoice = self.take(FIRST, INVOICE, LAST).added[1]
+        return invoice, self.take(FIRST, LAST, *new).added[-1]
+
+    def spent(self):
+        return self.record.evaluate(NOW).fund.expenditure_total / 100
+
+    def test_new_rows_are_stored_and_the_question_lasts(self):
+        for new, pounds in ([self.JUNE], 5_510), ([], 4_810):
+            invoice, _ = self.delete_invoice(*new)
+            self.record = AREA.load(self.record.to_json())
+            self.assertEqual((self.missing(), self.missing('2026-05-19'), self.spent()), ([invoice], [invoice], pounds))
+            self.assertIn(invoice, self.read_paper())
+
+    def test_it_is_asked_once(self):
+        for answer, pounds in ((lambda row, listed: self.record.retract(row, 'Deleted'), 210),
+                               (lambda row, listed: self.record.retract(listed, 'It is right'), 4_810),
+                               (lambda row, listed: self.fund.add('corrected', NOW, 0, entry=row, reason='Gone'), 210),
+                               (lambda row, listed: self.record.correct(listed, 'It is right', checked=True), 4_810)):
+            ids = self.delete_invoice()
+            self.assertEqual(self.take(FIRST, LAST), ([], 2, 0, []))
+            answer(*ids)
+            self.assertEqual(len(self.take(FIRST, LAST, self.JUNE).added), 1)
+            self.assertEqual((self.missing(), self.spent()), ([], pounds + 700))
+
+    def test_a_locked_period(self):
+        invoice = self.take(FIRST, INVOICE, LAST).added[1]
+        self.fund.add('period-locked', NOW, period='2026-27-q1')
+        [listed] = self.take(FIRST, LAST).added
+        self.assertEqual(self.missing(), [invoice])
+        self.record.correct(listed, 'It is right', checked=True)
+        self.assertEqual(self.missing(), [])
+
+    def test_partial_extracts_ask_nothing(self):
+        self.take(FIRST, INVOICE, LAST)
+        done = self.take(('2026-05-02', 'J29', 4900, 30), self.JUNE, partial=True)
+        self.assertEqual((len(done.added), done.warnings, self.missing()), (2, [], []))
+
+    def test_an_old_extract_lacks_a_backdated_row(self):
+        self.take(FIRST, LAST)
+        self.take(FIRST, INVOICE, LAST, self.JUNE)
+        self.assertEqual(self.take(FIRST, LAST), ([], 2, 0, []))
+
+    def test_many_rows(self):
+        self.take(FIRST, *(('2026-05-19', f'K{n}', 4300, n) for n in range(1, 451)), LAST)
+        self.take(FIRST, LAST)
+        self.record = AREA.load(self.record.to_json())
+        self.assertEqual([one['row'].split()[0] for one in self.ask(MISSING)], [f'£{450 - n}' for n in range(20)])
 
 
 if __name__ == '__main__':

@@ -345,9 +345,9 @@ class Divided(Import):
             self.record.retract(old, 'It was divided')
             self.assertEqual((self.count_warnings(), sum(self.spent().values())), (0, 12_220))
 
-    def test_other_rows_are_quiet(self):
+    def test_other_rows_replace_nothing(self):
         for parts in (('K8', 1000, 2_200), ('K9', 4900, 800)), (('K8', 1000, 2_200), ('K8', 4900, 700)):
-            self.assertEqual(self.divide(*parts), {})
+            self.assertEqual(list(self.divide(*parts)), ['row-missing'])
         self.assertEqual(self.divide(('K8', 4300, 3_000), ('K8', 1000, 2_200), ('K8', 4900, 800)), {})
 
 

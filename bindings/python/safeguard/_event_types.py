@@ -378,6 +378,7 @@ EVENTS: list[tuple[str, dict[str, str]]] = [
       'yes|no|unknown': 'conflict-of-interest involved-in-case works-for-agency'}),
     ('risk-assessed', {'text': 'by reason risk', 'list': 'concerns', 'date': 'review-on'}),
     ('risk-reviewed', {'text': 'by progress reason risk', 'date': 'review-on'}),
+    ('rows-missing', {'yes|no': 'checked', 'any': 'currency digest generated outcome source'}),
     ('school-notified', {'text': 'by reason', 'integer': 'children'}),
     ('section-47-enquiry-completed',
      {'text': 'approved-by by reason',
