@@ -28,7 +28,7 @@ copy_empty (const SafeguardBook *book)
 
   SAFEGUARD_ARRAY_FOREACH (SafeguardPromise, row, accounts)
     *row = (SafeguardPromise){row->contributor, row->year, row->pays_for, .years = row->years,
-                              .first_current = row->first_current};
+                              .order = row->order};
 
   return accounts;
 }

@@ -14,7 +14,7 @@ open_year (SafeguardBook *self, int contributor, gint year)
 static void
 add_change (SafeguardBook *self, SafeguardAccountChange change)
 {
-  change.first_current = open_year (self, change.contributor, change.year)->first_current;
+  change.order = open_year (self, change.contributor, change.year)->order;
   change.n_entries = safeguard_ledger_get_n_entries (self->ledger);
   if (change.original == NULL)
     change.original = change.act;
@@ -27,12 +27,12 @@ safeguard_book_undo_changes (SafeguardBook *self, guint first, guint end)
 {
   for (guint i = end; i-- > first;)
     {
-      const SafeguardAccountChange *change
-          = &g_array_index (self->changes, SafeguardAccountChange, i);
+      SafeguardAccountChange *change = &g_array_index (self->changes, SafeguardAccountChange, i);
 
       safeguard_accounts_apply (self->accounts, change, -1);
-      if (change->act->replaces == SAFEGUARD_FUND_SAID_YES)
-        open_year (self, change->contributor, change->year)->first_current = change->first_current;
+      if (change->side == SAFEGUARD_ACCOUNT_PROMISED)
+        open_year (self, change->contributor, change->year)->order = change->order;
+      change->posted = 0;
     }
 }
 
@@ -54,6 +54,71 @@ reject_size (GError **error)
   return FALSE;
 }
 
+gboolean
+safeguard_book_is_replaced (const SafeguardBook *self,
+                            const SafeguardFundAct *pledge,
+                            const SafeguardPromise *promise)
+{
+  guint32 entry;
+
+  if (pledge->type == SAFEGUARD_FUND_DUE)
+    return promise->order.due != pledge;
+  if (pledge->moment.day != promise->order.replaced_on)
+    return pledge->moment.day < promise->order.replaced_on;
+
+  return safeguard_book_find_entry (self, pledge, &entry) && entry < promise->order.first_current;
+}
+
+/* What the pledges that are dated after @day add to @promise. None of them has been replaced. */
+static gint64
+add_up_later (const SafeguardBook *self, const SafeguardPromise *promise, SafeguardDayNumber day)
+{
+  gint64 pence = 0;
+
+  for (guint i = 0; promise->order.latest > day && i < self->changes->len; i++)
+    {
+      const SafeguardAccountChange *one = &g_array_index (self->changes, SafeguardAccountChange, i);
+
+      if (one->side == SAFEGUARD_ACCOUNT_PROMISED && one->contributor == promise->contributor
+          && one->year == promise->year && one->original->type != SAFEGUARD_FUND_DUE
+          && one->original->moment.day > day)
+        pence += one->posted;
+    }
+
+  return pence;
+}
+
+/* Adds a pledge, a share or an amount that is due to one year's promise. @entry is its place in the
+ * ledger. Dates decide what it replaces, so the order of entry makes no difference. */
+static void
+add_promise (SafeguardBook *self, SafeguardAccountChange change, guint32 entry)
+{
+  const SafeguardFundAct *act = change.act;
+  SafeguardPromise *promise = open_year (self, change.contributor, change.year);
+  gboolean is_pledge = act->type != SAFEGUARD_FUND_DUE;
+  gboolean is_current = !is_pledge || act->moment.day >= promise->order.replaced_on;
+  gboolean replaces = is_current && act->replaces == SAFEGUARD_FUND_SAID_YES;
+  gboolean follows_due = is_pledge && promise->order.due != NULL;
+  gint64 replaced = follows_due ? promise->pledged
+                    : replaces  ? promise->pledged - add_up_later (self, promise, act->moment.day)
+                                : 0;
+
+  change.side = SAFEGUARD_ACCOUNT_PROMISED;
+  change.pence = is_current ? change.posted - replaced : 0;
+  add_change (self, change);
+  promise->order.drops_late_entry |= follows_due || !is_current;
+  if (!is_current)
+    return;
+  promise->years = replaces ? act->years : MAX (promise->years, act->years);
+  if (replaces)
+    {
+      promise->order.replaced_on = act->moment.day;
+      promise->order.first_current = entry;
+    }
+  promise->order.due = is_pledge ? NULL : act;
+  promise->order.latest = MAX (promise->order.latest, is_pledge ? act->moment.day : 0);
+}
+
 /* The amount is for each of its years. */
 static gboolean
 take_pledge (SafeguardBook *self, SafeguardFundAct *act, GError **error)
@@ -73,22 +138,11 @@ take_pledge (SafeguardBook *self, SafeguardFundAct *act, GError **error)
     safeguard_book_add_zero (self, act, -1);
 
   for (gint year = first; (act->pence > 0 || replaces) && year < first + act->years; year++)
-    {
-      gint64 replaced = replaces ? open_year (self, act->contributor, year)->pledged : 0;
-
-      add_change (self, (SafeguardAccountChange){.side = SAFEGUARD_ACCOUNT_PROMISED,
-                                                 .contributor = act->contributor,
-                                                 .year = year,
-                                                 .pence = act->pence - replaced,
-                                                 .posted = act->pence,
-                                                 .act = act});
-
-      SafeguardPromise *promise = open_year (self, act->contributor, year);
-
-      promise->years = replaces ? act->years : MAX (promise->years, act->years);
-      if (replaces)
-        promise->first_current = entry;
-    }
+    add_promise (
+        self,
+        (SafeguardAccountChange){
+            .contributor = act->contributor, .year = year, .posted = act->pence, .act = act},
+        entry);
 
   return TRUE;
 }
@@ -102,6 +156,15 @@ safeguard_book_has_promise (const SafeguardBook *self, int contributor, gint yea
          || safeguard_book_has_zero (self, SAFEGUARD_ZERO_PLEDGED, (guint)contributor, year);
 }
 
+gboolean
+safeguard_book_has_pledge (const SafeguardBook *self, int contributor, gint year)
+{
+  const SafeguardPromise *promise = safeguard_accounts_find (self->accounts, contributor, year);
+
+  return (promise != NULL && promise->pledged > 0 && promise->order.due == NULL)
+         || safeguard_book_has_zero (self, SAFEGUARD_ZERO_PLEDGED, (guint)contributor, year);
+}
+
 /* One entry in the ledger has them all, so that either all of them are taken or none. */
 static gboolean
 take_shares (SafeguardBook *self, SafeguardFundAct *act, GError **error)
@@ -109,18 +172,15 @@ take_shares (SafeguardBook *self, SafeguardFundAct *act, GError **error)
   g_autoptr (GArray) postings = g_array_new (FALSE, FALSE, sizeof (SafeguardPosting));
   g_autoptr (GArray) changes = g_array_new (FALSE, FALSE, sizeof (SafeguardAccountChange));
   SafeguardPosting total = {self->promises, 0};
+  guint32 entry = safeguard_ledger_get_n_entries (self->ledger);
 
   SAFEGUARD_ARRAY_FOREACH (const SafeguardPledgedShare, share, act->shares)
     {
       SafeguardPosting posting = {self->promised[share->contributor], share->pence};
-      SafeguardAccountChange change = {.side = SAFEGUARD_ACCOUNT_PROMISED,
-                                       .contributor = share->contributor,
-                                       .year = act->year,
-                                       .pence = share->pence,
-                                       .posted = share->pence,
-                                       .act = act};
+      SafeguardAccountChange change = {
+          .contributor = share->contributor, .year = act->year, .posted = share->pence, .act = act};
 
-      if (safeguard_book_has_promise (self, share->contributor, act->year))
+      if (safeguard_book_has_pledge (self, share->contributor, act->year))
         continue;
       if (__builtin_sub_overflow (total.pence, share->pence, &total.pence))
         return reject_size (error);
@@ -134,17 +194,12 @@ take_shares (SafeguardBook *self, SafeguardFundAct *act, GError **error)
   if (!safeguard_book_post (self, act, find_pledge_clause (self), postings, error))
     return FALSE;
   for (guint i = 0; i < changes->len; i++)
-    {
-      SafeguardAccountChange change = g_array_index (changes, SafeguardAccountChange, i);
-
-      add_change (self, change);
-      open_year (self, change.contributor, change.year)->years = 1;
-    }
+    add_promise (self, g_array_index (changes, SafeguardAccountChange, i), entry);
 
   return TRUE;
 }
 
-/* An amount that comes before any pledge is a pledge too. */
+/* An amount that comes before any pledge is the promise, until a pledge takes its place. */
 static gboolean
 take_due (SafeguardBook *self, SafeguardFundAct *act, GError **error)
 {
@@ -164,10 +219,13 @@ has_own_name (const SafeguardFundAct *act)
   return act->from != NULL && !(act->from->is_listed && act->from->is_general);
 }
 
-/* An overlay or a newer version can give a name to another account. A stored waiver that no longer
- * fits must not stop the fund from opening, and the statement queries it. */
+/* An overlay or a newer version can give a name to another account, or count a promise only once.
+ * A stored waiver that no longer fits must not stop the fund from opening, and the statement
+ * queries it. */
 static gboolean
-may_have_moved (const SafeguardBook *self, const SafeguardFundAct *waiver)
+may_have_changed (const SafeguardBook *self,
+                  const SafeguardFundAct *waiver,
+                  const SafeguardPromise *promise)
 {
   gboolean has_names = has_own_name (waiver);
 
@@ -179,7 +237,7 @@ may_have_moved (const SafeguardBook *self, const SafeguardFundAct *waiver)
                   && (one->contributor == waiver->contributor || self->funding->n_added > 0);
     }
 
-  return has_names && !self->checks_new_events;
+  return (has_names || promise->order.drops_late_entry) && !self->checks_new_events;
 }
 
 /* With no amount, it forgives all that is unpaid. */
@@ -191,7 +249,7 @@ take_waiver (SafeguardBook *self, SafeguardFundAct *act, GError **error)
   gboolean forgives_all = act->pence <= 0;
   gint64 limit = safeguard_promise_get_forgivable (promise);
   gint64 posted = forgives_all ? limit : act->pence;
-  gboolean is_checked = (limit == 0 || posted > limit) && !may_have_moved (self, act);
+  gboolean is_checked = (limit == 0 || posted > limit) && !may_have_changed (self, act, promise);
 
   if (is_checked && limit == 0)
     {
@@ -265,16 +323,6 @@ fix_waiver (SafeguardBook *self, const SafeguardFundAct *waiver)
   return 0;
 }
 
-static gboolean
-is_replaced (const SafeguardBook *self,
-             const SafeguardFundAct *pledge,
-             const SafeguardPromise *promise)
-{
-  guint32 entry;
-
-  return safeguard_book_find_entry (self, pledge, &entry) && entry < promise->first_current;
-}
-
 void
 safeguard_book_adjust_account (SafeguardBook *self,
                                const SafeguardFundAct *act,
@@ -305,7 +353,8 @@ safeguard_book_adjust_account (SafeguardBook *self,
     default:
       change.side = SAFEGUARD_ACCOUNT_PROMISED;
       change.posted = pence;
-      if (is_replaced (self, original, open_year (self, change.contributor, change.year)))
+      if (safeguard_book_is_replaced (self, original,
+                                      open_year (self, change.contributor, change.year)))
         change.pence = 0;
       break;
     }

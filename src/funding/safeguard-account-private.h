@@ -8,6 +8,18 @@
 
 typedef struct _SafeguardBook SafeguardBook;
 
+/* What decides which of a year's pledges still count. */
+typedef struct
+{
+  /* The latest pledge that replaces others. It replaces those with an earlier date, and those of
+   * its own date that come before it in the ledger. */
+  SafeguardDayNumber replaced_on;
+  guint32 first_current;
+  SafeguardDayNumber latest;   /* the date of the latest pledge */
+  const SafeguardFundAct *due; /* the amount that is the promise until there is a pledge; or NULL */
+  gboolean drops_late_entry;   /* a pledge came after its due amount or its replacement */
+} SafeguardPledgeOrder;
+
 /* One year of one partner's account. A book keeps them in order of contributor, and then year. */
 typedef struct
 {
@@ -32,9 +44,9 @@ typedef struct
   gint64 movable;     /* only while the money is being allocated */
 
   /* For checking later events. */
-  gint64 years;          /* the consecutive years that it covers, or 0 if not pledged */
-  gint64 forgivable;     /* see safeguard_promise_get_forgivable() */
-  guint32 first_current; /* a pledge with an earlier entry in the ledger has been replaced */
+  gint64 years;      /* the consecutive years that it covers, or 0 if not pledged */
+  gint64 forgivable; /* see safeguard_promise_get_forgivable() */
+  SafeguardPledgeOrder order;
 
   /* Only in a statement's book. */
   SafeguardDayNumber due; /* the first date that is unpaid, or the last if all is paid; or 0 */
@@ -76,7 +88,7 @@ typedef struct
   const SafeguardFundAct *act;      /* borrowed from the book */
   const SafeguardFundAct *original; /* what @act corrects, or otherwise @act */
   guint32 n_entries;                /* in the ledger after the event */
-  guint32 first_current;            /* the promise's, before the event */
+  SafeguardPledgeOrder order;       /* the promise's, before the event */
   gboolean forgives_all;            /* so its amount depends on the payments up to its date */
 } SafeguardAccountChange;
 
@@ -110,6 +122,10 @@ void safeguard_book_adjust_account (SafeguardBook *self,
                                     const SafeguardFundAct *act,
                                     const SafeguardFundAct *original,
                                     gint64 pence);
+/* Whether @pledge, which may be a share or an amount that is due, is no longer part of @promise. */
+gboolean safeguard_book_is_replaced (const SafeguardBook *self,
+                                     const SafeguardFundAct *pledge,
+                                     const SafeguardPromise *promise);
 /* Takes out the changes from @first to before @end. */
 void safeguard_book_undo_changes (SafeguardBook *self, guint first, guint end);
 

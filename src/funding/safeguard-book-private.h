@@ -203,6 +203,8 @@ gint64 safeguard_book_get_amount (const SafeguardBook *self, const SafeguardFund
 
 /* A pledge of 0 counts. */
 gboolean safeguard_book_has_promise (const SafeguardBook *self, int contributor, gint year);
+/* The same, but an amount that is due does not count. */
+gboolean safeguard_book_has_pledge (const SafeguardBook *self, int contributor, gint year);
 /* Whether @heading is for anyone's contribution, as "Partner contributions" is. */
 gboolean safeguard_funding_is_general_heading (const SafeguardFunding *self, int heading);
 /* Whether money from @contributor, which may be -1, is a contribution if it has this heading. */

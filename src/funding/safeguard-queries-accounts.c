@@ -30,8 +30,11 @@ add_query (SafeguardFundRuling *self,
 /* What the pledges and due dates for one year say. */
 typedef struct
 {
-  /* Since the last pledge that replaced the others. */
+  gboolean had_promise; /* even if it has been replaced */
+
+  /* Of the pledges that have not been replaced. */
   gint64 promised;
+  const SafeguardFundAct *earliest;
   gboolean has_pledge; /* and not only a due amount or a share */
   gboolean has_share, has_unclear_pledge;
   const SafeguardAccountChange *raise; /* the last pledge that added to the promise; or NULL */
@@ -41,27 +44,38 @@ typedef struct
   gboolean has_due_without_year;
 } Terms;
 
+/* Whether @act may be the same money as a promise that @terms already has. */
+static gboolean
+may_repeat (const Terms *terms, const SafeguardFundAct *act, gint64 pence)
+{
+  if (terms->promised == 0)
+    return FALSE;
+  /* Someone who enters their first pledge may not know that a share was one. */
+  if (!terms->has_pledge)
+    return act->replaces != SAFEGUARD_FUND_SAID_NO || pence >= terms->promised;
+
+  const SafeguardFundAct *later
+      = act->moment.day < terms->earliest->moment.day ? terms->earliest : act;
+
+  /* A backdated revision may be meant to replace a pledge with a later date. */
+  return later->replaces == SAFEGUARD_FUND_NOT_SAID || act->replaces == SAFEGUARD_FUND_SAID_YES;
+}
+
 static void
-read_pledge (Terms *terms, const SafeguardAccountChange *change, gint64 pence)
+read_pledge (Terms *terms, const SafeguardAccountChange *change, gint64 pence, gboolean is_replaced)
 {
   const SafeguardFundAct *act = change->act;
 
-  terms->raise = terms->promised > 0 && change->pence > 0 && pence > 0 ? change : NULL;
-  if (act->replaces == SAFEGUARD_FUND_SAID_YES)
-    {
-      terms->promised = 0;
-      terms->has_pledge = terms->has_share = terms->has_unclear_pledge = FALSE;
-      /* One old amount still dates the whole promise, but old instalments may no longer fit it. */
-      terms->due = terms->n_due > 1 ? terms->due : 0;
-    }
-  if (pence == 0)
+  terms->raise = terms->had_promise && change->pence > 0 && pence > 0 ? change : NULL;
+  terms->had_promise |= pence > 0;
+  /* One old amount still dates the whole promise, but old instalments may no longer fit it. */
+  if (act->replaces == SAFEGUARD_FUND_SAID_YES && terms->n_due <= 1)
+    terms->due = 0;
+  if (pence == 0 || is_replaced)
     return;
-
-  /* Someone who enters their first pledge may not know that a due amount or a share was one. */
-  gboolean may_be_same = act->replaces == SAFEGUARD_FUND_NOT_SAID
-                         || (!terms->has_pledge && pence >= terms->promised);
-
-  terms->has_unclear_pledge |= terms->promised > 0 && may_be_same;
+  terms->has_unclear_pledge |= may_repeat (terms, act, pence);
+  if (terms->earliest == NULL || act->moment.day < terms->earliest->moment.day)
+    terms->earliest = act;
   terms->promised += pence;
   terms->has_pledge |= act->type == SAFEGUARD_FUND_PLEDGED;
   terms->has_share |= act->type == SAFEGUARD_FUND_SHARES_PLEDGED;
@@ -86,12 +100,16 @@ read_terms (const SafeguardBook *source)
 
           if (change->act != act)
             break;
-          if (change->side == SAFEGUARD_ACCOUNT_PROMISED && change->original == act)
-            read_pledge (
-                &all[safeguard_accounts_find (source->accounts, change->contributor, change->year)
-                     - rows],
-                change,
-                act->shares != NULL ? change->pence : safeguard_book_get_amount (source, act));
+          if (change->side != SAFEGUARD_ACCOUNT_PROMISED || change->original != act)
+            continue;
+
+          const SafeguardPromise *promise
+              = safeguard_accounts_find (source->accounts, change->contributor, change->year);
+
+          read_pledge (&all[promise - rows], change,
+                       act->shares != NULL ? change->posted
+                                           : safeguard_book_get_amount (source, act),
+                       safeguard_book_is_replaced (source, act, promise));
         }
       if (act->type != SAFEGUARD_FUND_DUE)
         continue;

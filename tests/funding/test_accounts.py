@@ -1,12 +1,13 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The rules of a partner's account, and what each paper shows of it. Amounts here are in pounds."""
+import itertools
 import json
 import pathlib
 import tempfile
 import unittest
 
 import safeguard
-from views import NOW, Fund, read_table
+from views import AREA, NOW, Fund, read_table
 
 WARNINGS = {'second-promise', 'more-due-than-promised', 'forgives-more-than-unpaid', 'paid-more-than-promised',
             'receipt-matches-another-debt', 'receipt-without-payer', 'reserve-source-unknown', 'reserve-not-drawn',
@@ -54,11 +55,41 @@ class Promises(Case):
         self.check({}, ['paid-more-than-promised'])
 
     def test_a_pledge_after_its_invoice(self):
-        self.police('due', '2026-06-30', 6_000)
+        invoice = self.police('due', '2027-03-01', 6_000)
         pledge = self.police('pledged', '2026-04-01', 6_000, replaces=False)
-        self.check({2026: 12_000}, ['second-promise'])
-        self.fund.record.correct(pledge, 'It is the same money', replaces=True)
         self.check({2026: 6_000})
+        self.fund.add('corrected', '2026-10-01', 5_000, entry=invoice, reason='Typo')
+        self.check({2026: 6_000})
+        self.fund.record.retract(pledge, 'Wrong partner')
+        self.check({2026: 5_000})
+
+    def test_the_order_of_entry_makes_no_difference(self):
+        entries = (('due', '2027-03-01', 5_000, {}), ('pledged', '2026-04-01', 20_000, {'replaces': False}),
+                   ('pledged', '2026-05-06', 18_000, {'replaces': True}),
+                   ('pledged', '2026-07-01', 1_000, {'replaces': False}))
+        for left_out, pounds in (None, 19_000), (2, 21_000), (3, 18_000):
+            for order in itertools.permutations(one for n, one in enumerate(entries) if n != left_out):
+                self.setUp()
+                for name, day, amount, fields in order:
+                    self.police(name, day, amount, **fields)
+                self.assertEqual(self.row('promised', 'unpaid'), (pounds, pounds), order)
+
+    def test_a_backdated_revision_asks_about_a_later_pledge(self):
+        self.police('pledged', '2026-04-15', 20_000, replaces=False)
+        revision = self.police('pledged', '2026-04-01', 18_000, replaces=True)
+        self.check({2026: 38_000}, ['second-promise'])
+        self.fund.record.correct(revision, 'Wrong date', at='2026-05-01')
+        self.check({2026: 18_000})
+
+    def test_a_stored_waiver_of_a_doubled_promise_still_opens(self):
+        for name, day in ('due', '2026-04-30'), ('pledged', '2026-04-01'), ('received', '2026-04-20'):
+            self.police(name, day, 20_000)
+        self.assertRaises(safeguard.Error, self.police, 'waived', '2026-06-01', 20_000)
+        stored = json.loads(self.fund.record.to_json())
+        stored['events'].append({**stored['events'][-1], 'id': 'e4', 'type': 'waived', 'at': '2026-06-01'})
+        result = AREA.load(json.dumps(stored)).evaluate(NOW)
+        self.assertEqual([row['promised'] for row in result.table('accounts').rows], [20_000_00])
+        self.assertIn('forgives-more-than-unpaid', [finding.code for finding in result.findings])
 
     def test_a_later_total_settles_an_earlier_doubt(self):
         for day in '01', '02':
