@@ -7,6 +7,21 @@
 #include "safeguard-ledger-private.h"
 #include "safeguard-report-rows-private.h"
 
+/* Returns FALSE if @reported, which may be NULL, is not a number. Money is returned in pence. */
+static gboolean
+read_number (const char *reported, SafeguardColumnType type, double *number)
+{
+  char *end = NULL;
+
+  *number = reported != NULL ? g_ascii_strtod (reported, &end) : 0;
+  if (reported == NULL || end == reported || *end != '\0' || !(fabs (*number) < 1e13))
+    return FALSE;
+  if (type == SAFEGUARD_COLUMN_PENCE)
+    *number = round (100 * *number);
+
+  return TRUE;
+}
+
 /* Fills an empty cell with the reported number and returns TRUE. Otherwise reports any difference,
  * if @what is given. */
 static gboolean
@@ -20,13 +35,10 @@ settle_cell (SafeguardYearlyReport *report,
 {
   SafeguardColumnType type = g_array_index (listing->columns, SafeguardListingColumn, column).type;
   SafeguardListingCell *cell = safeguard_listing_get_cell (listing, row, column);
-  char *end = NULL;
-  double number = reported != NULL ? g_ascii_strtod (reported, &end) : 0;
+  double number;
 
-  if (reported == NULL || end == reported || *end != '\0' || !(fabs (number) < 1e13))
+  if (!read_number (reported, type, &number))
     return FALSE;
-  if (type == SAFEGUARD_COLUMN_PENCE)
-    number = round (100 * number);
   if (!cell->has_number)
     {
       *cell = (SafeguardListingCell){NULL, TRUE, number};
@@ -118,31 +130,55 @@ carry_forward (SafeguardListing *statement)
         = balance;
 }
 
+/* Last year's total includes the partners that have left or been renamed, and so have no row. */
+static void
+settle_contributions (SafeguardYearlyReport *report,
+                      const char *file,
+                      const SafeguardNode *partners)
+{
+  SafeguardListing *listing = safeguard_report_find_table (report, "contributions")->listing;
+  guint n_rows = safeguard_report_count_rows (report, "contributions", NULL);
+  double listed = 0, unlisted = 0, pence;
+  gboolean is_reported = FALSE;
+
+  if (partners == NULL || n_rows == 0)
+    return;
+  SAFEGUARD_NODE_FOREACH (partner, partners)
+    if (read_number (safeguard_report_get_text (partner, "paid"), SAFEGUARD_COLUMN_PENCE, &pence))
+      {
+        unlisted += pence;
+        is_reported = TRUE;
+      }
+  for (guint row = 0; row < n_rows; row++)
+    {
+      const SafeguardListingCell *cell = safeguard_listing_get_cell (listing, row, 1);
+      const char *agency
+          = safeguard_year_name (safeguard_listing_get_cell (listing, row, 0)->text, NULL);
+      const char *paid
+          = safeguard_report_get_text (safeguard_report_get_node (partners, agency), "paid");
+
+      settle_cell (report, file, agency, paid, listing, row, 1);
+
+      double own = cell->has_number ? cell->number : 0;
+
+      /* If only the records have this row's figure, last year's report has it under another name.
+       */
+      unlisted -= read_number (paid, SAFEGUARD_COLUMN_PENCE, &pence) ? pence : own;
+      listed += own;
+    }
+  if (is_reported)
+    *safeguard_listing_get_cell (listing, n_rows, 1)
+        = (SafeguardListingCell){NULL, TRUE, listed + MAX (unlisted, 0)};
+}
+
 static void
 settle_fund (SafeguardYearlyReport *report, const char *file, const SafeguardNode *fund)
 {
-  SafeguardListing *listing = safeguard_report_find_table (report, "contributions")->listing;
   SafeguardListing *statement = safeguard_report_find_table (report, "statement")->listing;
-  guint n_rows = safeguard_report_count_rows (report, "contributions", NULL);
   guint opening
       = safeguard_report_find_row (safeguard_report_peek_row_ids (statement), "brought_forward");
 
-  for (guint row = 0; row < n_rows; row++)
-    {
-      const char *agency
-          = safeguard_year_name (safeguard_listing_get_cell (listing, row, 0)->text, NULL);
-      SafeguardListingCell *total = safeguard_listing_get_cell (listing, n_rows, 1);
-
-      if (settle_cell (report, file, agency,
-                       safeguard_report_get_text (
-                           safeguard_report_get_node (
-                               safeguard_report_get_node (fund, "contributions"), agency),
-                           "paid"),
-                       listing, row, 1))
-        *total = (SafeguardListingCell){NULL, TRUE,
-                                        (total->has_number ? total->number : 0)
-                                            + safeguard_listing_get_cell (listing, row, 1)->number};
-    }
+  settle_contributions (report, file, safeguard_report_get_node (fund, "contributions"));
   if (opening != SAFEGUARD_REPORT_NO_ROW
       && settle_cell (report, file, "Balance brought forward",
                       safeguard_report_get_text (fund, "carried_forward"), statement, opening, 1))
