@@ -104,13 +104,13 @@ async function spreadsheetForm(view, files, answers) {
   if (!hasFigures)
     throw problem('No contributions or spending were found. The spreadsheet needs a row of headings, such as Date, Description, Money in and Money out');
   return {title, schema: {title, properties: {}, required: []}, button: 'Use these figures',
-    intro: [figuresIn(year), paragraph('Only these totals are copied. A negative spending total becomes income, and a negative income total becomes spending. '
-      + 'You can add any budget that is not listed here afterwards.')],
+    intro: [figuresIn(year), paragraph('Only these totals are copied. You can add any budget that is not listed here afterwards.')],
     async apply(record) {
       const budgets = new Map();
-      for (const {type, pence, ...fields} of year.fund_events) {
-        record = await record.add(type, {...fields, pence: Number(pence), source: sourceOf({year: year.fund_year}), ...view.author}).catch(error => {
-          throw error instanceof Rejected ? problem(`“${fields.from ?? fields.heading ?? fields.year}” cannot be copied: ${reasonOf(error, 'Check it in your spreadsheet.')}`) : error;
+      for (const {type, pence, postings, ...fields} of year.fund_events) {
+        const amounts = postings ? {postings: postings.map((/** @type {{pence: bigint}} */ one) => ({...one, pence: Number(one.pence)}))} : {pence: Number(pence)};
+        record = await record.add(type, {...fields, ...amounts, source: sourceOf({year: year.fund_year}), ...view.author}).catch(error => {
+          throw error instanceof Rejected ? problem(`“${fields.from ?? fields.heading ?? fields.clause ?? fields.year}” cannot be copied: ${reasonOf(error, 'Check it in your spreadsheet.')}`) : error;
         });
         if (type === 'budgeted')
           budgets.set(record.events.at(-1)?.id, Number(pence));
