@@ -8,8 +8,11 @@ import sheets
 class ReusedReferenceTest(unittest.TestCase):
     HEAD = 'No,Date aware,Date notified,Rapid review sent\n'
 
-    def count(self, rows):
-        return sheets.report({'serious incidents.csv': self.HEAD + rows})['tables']['reviews']['rows'][0]['number']
+    def count(self, rows, n_questions=0):
+        files = {'serious incidents.csv': self.HEAD + rows}
+        answers = sheets.pick(sheets.report(files), sheets.OTHER_ROW)
+        self.assertEqual(len(answers), n_questions)
+        return sheets.report(files, *answers)['tables']['reviews']['rows'][0]['number']
 
     def test_numbers_that_restart_keep_an_overdue_rapid_review(self):
         tabs = {'2024-25': self.HEAD + '1,03/06/2024,05/06/2024,20/06/2024\n',
@@ -36,7 +39,7 @@ class ReusedReferenceTest(unittest.TestCase):
                                     '2,02/06/2025,,\n2,01/08/2025,,\n'
                                     '3,02/06/2025,04/11/2025,\n3,03/11/2025,04/11/2025,\n'
                                     '4,02/06/2025,,\n4,,04/11/2025,\n'
-                                    '5,02/06/2025,,\n5,02/06/2025,,\n'), 6)
+                                    '5,02/06/2025,,\n5,02/06/2025,,\n', n_questions=3), 6)
 
     def test_a_second_child_counts_once_in_any_order(self):
         self.assertEqual(self.count('1,02/06/2025,,\n1,02/12/2025,,\n1,02/06/2025,,\n'), 2)
@@ -45,7 +48,8 @@ class ReusedReferenceTest(unittest.TestCase):
         log = 'Ref,Date raised,Raised by,With,Stage,Date resolved\n' + ''.join(
             f'{ref},{date},Health,Council,1,\n'
             for ref, date in [(1, '01/05/2025'), (1, '28/10/2025'), (2, '01/05/2025'), (2, '29/10/2025')])
-        self.assertEqual(sheets.report({'escalations.csv': log})['disputes']['raised'], 3)
+        answer, = sheets.pick(sheets.report({'escalations.csv': log}), sheets.OTHER_ROW)
+        self.assertEqual(sheets.report({'escalations.csv': log}, answer)['disputes']['raised'], 3)
 
 
 class CarriedItemTest(unittest.TestCase):
@@ -165,10 +169,11 @@ class CarriedItemTest(unittest.TestCase):
         self.assertEqual(self.count_late(tabs), 0)
 
     def test_two_reviews_can_set_the_same_task_in_one_list(self):
-        for source, n_late in ('Child B', 1), ('Child A', 0), ('', 0):
+        for source, n_questions in ('Child B', 0), ('Child A', 1), ('', 1):
             with self.subTest(source):
                 rows = f'Source,{self.HEAD}Child A,{self.DONE}{source},{self.OPEN}{source},{self.OPEN}'
-                self.assertEqual(self.count_late({'Plan': rows}), n_late)
+                year = sheets.year({'log.xlsx': {'Plan': rows}})
+                self.assertEqual((year['actions']['late'], len(year['questions'])), (1, n_questions))
 
     def test_a_source_may_be_given_on_only_one_tab(self):
         head = 'Source,' + self.HEAD
@@ -207,7 +212,7 @@ class SessionTest(unittest.TestCase):
         self.check(['09:30,Hall,22', '13:30,Hall,18', '13:30,Library,7'], (3, 47))
 
     def test_a_time_is_the_same_however_it_is_typed(self):
-        self.check(['13:30,,17', '1.30pm,,18', '9am,,5', '09:00,,5'], (2, 23))
+        self.check(['13:30,,18', '1.30pm,,18', '9am,,5', '09:00,,5'], (2, 23))
 
     def test_an_empty_cell_is_not_a_difference(self):
         self.check(['09:30,,18', '09:30,Hall,18', ',Hall,18', ',,18'], (1, 18))

@@ -231,10 +231,9 @@ class ActionsTest(unittest.TestCase):
              'Action no longer needed'))
         self.assertEqual(faults(answer), [])
 
-    def test_an_unknown_status_is_open_and_reported(self):
-        self.assertEqual(faults(self.check('Status', ('Embedded', 'Blue', 'Green', '2 of 5 completed',
-                                                      'N/A'), ('Done',))),
-                         [2, 3, 4, 5, 6])
+    def test_an_unknown_status_is_open_and_asked_about(self):
+        answer = self.check('Status', ('Embedded', 'Blue', 'Green', '2 of 5 completed', 'N/A'), ('Done',))
+        self.assertEqual([question['row'] for question in answer['questions']], [2, 3, 4, 5, 6])
 
     def test_a_key_outranks_the_defaults(self):
         key = [['Key: Blue = complete, Green = on track, Closed = no more evidence'], []]

@@ -6,8 +6,8 @@ import unittest
 import sheets
 
 
-def count_courses(files):
-    training = sheets.report(files)['training']
+def count_courses(files, *answers):
+    training = sheets.report(files, *answers)['training']
     return training['courses_held'], training['came']
 
 
@@ -47,13 +47,16 @@ class PlannedTest(unittest.TestCase):
 
 
 class CommentTest(unittest.TestCase):
-    def test_only_a_comment_about_the_course_cancels_it(self):
+    def test_only_a_comment_that_may_cancel_an_attended_course_is_asked_about(self):
         ran = ['Two cancelled on the day', 'Good day. 3 delegates cancelled', 'Rescheduled from May']
         cancelled = ['Course cancelled', 'Day 2 cancelled', 'Only 12 booked so cancelled',
                      'Postponed from May to the autumn']
         # Each course has its own power of two, so the total shows which were counted.
         rows = ''.join(f'1{i}/06/2025,Neglect,{2 ** i},{text}\n' for i, text in enumerate(ran + cancelled))
-        self.assertEqual(count_courses({'training.csv': 'Date,Course,Attended,Comments\n' + rows}), (3, 7))
+        files = {'training.csv': 'Date,Course,Attended,Comments\n' + rows}
+        self.assertEqual(count_courses(files), (None, None))
+        self.assertEqual(count_courses(files, *sheets.choose(sheets.report(files), *['cancelled'] * 4)), (3, 7))
+        self.assertEqual(count_courses(files, *sheets.choose(sheets.report(files), *['held'] * 4)), (7, 127))
 
 
 class RegisterTest(unittest.TestCase):
@@ -155,6 +158,14 @@ class QuarterTest(unittest.TestCase):
         answer = self.read('', '')
         self.assertEqual([error['column'] for error in sheets.errors(answer)], [8])
         self.assertFalse({400, 420, 390, 375, 450} & {cell for row in self.figures(answer) for cell in row.values()})
+
+    def test_a_program_may_number_the_repeated_headings(self):
+        for repeats in 'Q1.1,Q2.1', 'Q1_2,Q2_2':
+            with self.subTest(repeats):
+                table = f'Ref,Indicator,Q1,Q2,Q3,Q4,{repeats}\nF1,Referrals,400,410,420,430,440,450\n'
+                answer = sheets.year({'figures.csv': table}, on='2025-10-31')
+                self.assertEqual([error['column'] for error in sheets.errors(answer)], [7])
+                self.assertNotIn(430, [row['value'] for row in self.figures(answer)])
 
 
 if __name__ == '__main__':

@@ -271,7 +271,10 @@ check_contribution_units (SafeguardOffice *self, SafeguardOfficeTable *table)
 
   for (guint i = 0; i < G_N_ELEMENTS (columns); i++)
     if (columns[i] != NULL)
-      safeguard_office_check_unit (self, table, columns[i], SAFEGUARD_UNIT_POUNDS);
+      {
+        safeguard_office_check_unit (self, table, columns[i], SAFEGUARD_UNIT_POUNDS);
+        safeguard_office_check_points (self, table, columns[i]);
+      }
 }
 
 static gboolean
@@ -331,10 +334,10 @@ safeguard_office_read_agencies (SafeguardOffice *self)
   safeguard_office_each (self, "names", read_short_name, NULL);
   for (guint i = 0; i < self->sheets->len; i++)
     read_legend (self, self->sheets->pdata[i]);
-  safeguard_office_each (self, "agencies", read_agency, places);
   for (guint i = 0; i < self->tables->len; i++)
     if (safeguard_office_table_is (self->tables->pdata[i], "agencies"))
       check_contribution_units (self, self->tables->pdata[i]);
+  safeguard_office_each (self, "agencies", read_agency, places);
 }
 
 /* An attendee or a source of figures is one agency, even if its name has separators. */

@@ -2,6 +2,8 @@
 /* Counts an item that is carried from table to table once, as the latest table has it. */
 #include "safeguard-office-copies-private.h"
 
+#include "safeguard-office-doubts-private.h"
+
 static const char *const carried_kinds[]
     = {"actions", "risks", "audits", "disputes", "incidents", NULL};
 /* The fields that stay the same when an item is carried. */
@@ -17,6 +19,9 @@ typedef struct
   guint64 key_without_source;
   guint64 source; /* 0 if the row does not give one */
   guint64 terms;
+  /* For a risk or action whose key may have changed: one from its title, and one from a risk's
+   * reference. Each is 0 if it does not apply, or if another item in its table has it too. */
+  guint64 loose_keys[2];
   guint n_alike;         /* the items in its table that have its key */
   guint n_of_any_source; /* those that have its key_without_source */
   const char *title;     /* folded */
@@ -33,6 +38,7 @@ typedef struct
 {
   GHashTable *items;         /* a set of Item, by key */
   GHashTable *of_any_source; /* the same items, by key_without_source */
+  GHashTable *loose;         /* the same items, by each of their loose_keys */
   GHashTable *ids;           /* a set of the ids of their facts */
   GHashTable *sources;       /* a set of hashes: the id of each item that has a source, with that
                               * source and with none */
@@ -59,6 +65,7 @@ typedef struct
   gboolean has_doubtful_source;        /* one that was not carried differs only in its source */
   const SafeguardTableCopy *unordered; /* a table that differs, and may not be later */
   const SafeguardTableCopy *doubled;   /* a table that has an item with other terms */
+  GPtrArray *doubtful;                 /* each Item that may be a later one, followed by that one */
 } Comparison;
 
 gboolean
@@ -119,7 +126,44 @@ describe_item (SafeguardOffice *self, SafeguardTableCopy *copy, const SafeguardT
   item.key += item.source;
   item.terms = hash_fields (copy, row, term_fields);
 
+  static const char *const risk_fields[] = {"group", NULL};
+  static const char *const action_fields[] = {"group", "raised", NULL};
+  gboolean is_risk = safeguard_office_table_is (copy->table, "risks");
+  guint64 context = GPOINTER_TO_SIZE (group != NULL ? group : copy->table->group)
+                    + hash_fields (copy, row, is_risk ? risk_fields : action_fields);
+
+  if (title != NULL && (is_risk || safeguard_office_table_is (copy->table, "actions")))
+    item.loose_keys[0] = safeguard_hash_mix (context, safeguard_hash_text (title));
+  if (is_risk && item.has_code)
+    item.loose_keys[1] = safeguard_hash_mix (context + 1, safeguard_hash_text (ref));
+
   return item;
+}
+
+/* A date in a workbook's name is shared by its tabs, so it does not put them in order. */
+static gboolean
+are_dated_apart (const Item *item, const Item *next)
+{
+  return item->copy->named != next->copy->named;
+}
+
+/* An item may get a new owner or number, and a risk may be reworded. Two lists can have the same
+ * task or the same numbers, so those matches need dates to show that one list follows the other. */
+static const Item *
+find_changed (const Comparison *self, const Item *item)
+{
+  gboolean is_risk = safeguard_office_table_is (self->copy->table, "risks");
+
+  for (guint i = 0; i < G_N_ELEMENTS (item->loose_keys); i++)
+    {
+      const Item *next = g_hash_table_lookup (self->later->loose, &item->loose_keys[i]);
+
+      if (next != NULL && next->source == item->source
+          && ((is_risk && i == 0) || are_dated_apart (item, next)))
+        return next;
+    }
+
+  return NULL;
 }
 
 static const Item *
@@ -135,7 +179,9 @@ find_later (const Comparison *self, const Item *item)
     next = g_hash_table_lookup (item->source != 0 ? later->items : later->of_any_source,
                                 &item->key_without_source);
 
-  return next != NULL && safeguard_office_is_same_title (item->title, next->title) ? next : NULL;
+  return next != NULL && safeguard_office_is_same_title (item->title, next->title)
+             ? next
+             : find_changed (self, item);
 }
 
 static guint64
@@ -155,6 +201,25 @@ is_listed_from_other_source (const Comparison *self, const Item *item)
 }
 
 static void
+drop_shared_keys (GArray *items)
+{
+  g_autoptr (GHashTable) seen = g_hash_table_new (g_int64_hash, g_int64_equal);
+  g_autoptr (GPtrArray) shared = g_ptr_array_new ();
+
+  SAFEGUARD_ARRAY_FOREACH (Item, item, items)
+    for (guint64 *key = item->loose_keys; key < item->loose_keys + 2; key++)
+      if (*key != 0 && g_hash_table_contains (seen, key))
+        {
+          g_ptr_array_add (shared, key);
+          g_ptr_array_add (shared, g_hash_table_lookup (seen, key));
+        }
+      else if (*key != 0)
+        g_hash_table_add (seen, key);
+  for (guint i = 0; i < shared->len; i++)
+    *(guint64 *)shared->pdata[i] = 0;
+}
+
+static void
 list_items (Comparison *self)
 {
   g_autoptr (GHashTable) counts = g_hash_table_new (g_int64_hash, g_int64_equal);
@@ -164,17 +229,18 @@ list_items (Comparison *self)
     {
       Item item = describe_item (self->office, self->copy, fact);
 
-      if (find_later (self, &item) != NULL)
+      g_array_append_val (self->items, item);
+    }
+  drop_shared_keys (self->items);
+  SAFEGUARD_ARRAY_FOREACH (Item, item, self->items)
+    {
+      if (find_later (self, item) != NULL)
         self->n_found++;
       else
         {
-          self->has_dropped_item |= !item.is_closed;
-          self->has_other_source |= is_listed_from_other_source (self, &item);
+          self->has_dropped_item |= !item->is_closed;
+          self->has_other_source |= is_listed_from_other_source (self, item);
         }
-      g_array_append_val (self->items, item);
-    }
-  SAFEGUARD_ARRAY_FOREACH (Item, item, self->items)
-    {
       safeguard_hash_count_up (counts, &item->key);
       safeguard_hash_count_up (of_any_source, &item->key_without_source);
     }
@@ -210,13 +276,6 @@ differs_only_in_source (const Comparison *self, const Item *item)
          && next->terms == item->terms && safeguard_office_is_same_title (item->title, next->title);
 }
 
-/* A date in a workbook's name is shared by its tabs, so it does not put them in order. */
-static gboolean
-are_dated_apart (const Item *item, const Item *next)
-{
-  return item->copy->named != next->copy->named;
-}
-
 /* An item has only slipped if every open item was carried, and more than its words shows the link.
  */
 static gboolean
@@ -227,6 +286,55 @@ may_change_terms (const Comparison *self, const Item *item, const Item *next)
       = are_dated_apart (item, next) && (item->has_code || self->n_found > 1);
 
   return were_all_carried && !item->is_closed && (item->has_date_raised || is_in_dated_series);
+}
+
+/* Unlike a task, a risk is not set again while it is open, and its score is expected to change. */
+static gboolean
+is_update (const Comparison *self, const Item *item, const Item *next)
+{
+  gboolean is_risk = safeguard_office_table_is (self->copy->table, "risks");
+  gboolean is_same = item->key_without_source == next->key_without_source;
+
+  if (!safeguard_office_is_same_title (item->title, next->title))
+    return FALSE;
+  if (item->terms == next->terms && is_same)
+    return TRUE;
+  if (self->copy->is_said_earlier && !item->is_closed)
+    return TRUE;
+  if (is_risk && are_dated_apart (item, next) && !self->is_said_separate)
+    return !item->is_closed || next->is_closed;
+
+  return is_same && may_change_terms (self, item, next);
+}
+
+/* Two plans often have one task in common. Anything more suggests that the rows are one item. */
+static gboolean
+may_be_update (const Comparison *self, const Item *item, const Item *next)
+{
+  if (!safeguard_office_table_is (self->copy->table, "actions"))
+    return TRUE;
+
+  return item->n_alike <= next->n_alike
+         && (self->n_found > 1 || item->has_date_raised
+             || (item->has_code && are_dated_apart (item, next)));
+}
+
+static SafeguardOfficeLine
+get_line (const Comparison *self, const Item *item)
+{
+  return (SafeguardOfficeLine){self->office, item->copy->table, item->row, item->copy->dates};
+}
+
+/* The meaning of a date or number that the later row has lost; or NULL. An item that is reopened
+ * loses its closing date. */
+static const char *
+find_lost_value (const Comparison *self, const Item *item, const Item *next)
+{
+  SafeguardOfficeLine earlier = get_line (self, item), later = get_line (self, next);
+
+  return item->fact->content == next->fact->content || (item->is_closed && !next->is_closed)
+             ? NULL
+             : safeguard_office_find_gap (&later, &earlier);
 }
 
 static gboolean
@@ -285,14 +393,28 @@ carry (Comparison *self, const Item *item, const Item *next)
 }
 
 static void
+doubt_item (Comparison *self, const Item *item, const Item *next)
+{
+  g_ptr_array_add (self->doubtful, (gpointer)item);
+  g_ptr_array_add (self->doubtful, (gpointer)next);
+}
+
+static void
 compare_item (Comparison *self, const Item *item)
 {
   const Item *next = find_later (self, item);
 
-  if (next != NULL && item->terms != next->terms && !may_change_terms (self, item, next))
+  if (next != NULL && !is_update (self, item, next))
     {
-      if (!item->is_closed && !are_dated_apart (item, next) && !self->is_said_separate)
-        self->doubled = next->copy;
+      gboolean is_undecided = !item->is_closed && !self->is_said_separate;
+      gboolean needs_order = !are_dated_apart (item, next) && !self->is_answered;
+
+      if (is_undecided && !may_be_update (self, item, next))
+        self->doubled = needs_order ? next->copy : self->doubled;
+      else if (is_undecided && needs_order && self->n_found > 1)
+        self->unordered = next->copy;
+      else if (is_undecided)
+        doubt_item (self, item, next);
     }
   else if (next != NULL && may_have_other_source (item, next))
     {
@@ -304,6 +426,8 @@ compare_item (Comparison *self, const Item *item)
       item->row->is_separate = TRUE;
       self->unordered = next->copy;
     }
+  else if (next != NULL && find_lost_value (self, item, next) != NULL)
+    doubt_item (self, item, next);
   else if (next != NULL)
     {
       carry (self, item, next);
@@ -313,6 +437,36 @@ compare_item (Comparison *self, const Item *item)
     self->has_doubtful_source |= differs_only_in_source (self, item);
   self->has_stale_item
       |= !item->is_closed || g_hash_table_contains (self->later->ids, &item->fact->id);
+}
+
+/* Both rows count until a person says which is right, unless one has only lost a value. */
+static void
+settle_item (Comparison *self, const Item *item, const Item *next)
+{
+  SafeguardOfficeLine earlier = get_line (self, item), later = get_line (self, next);
+  const char *conflict = safeguard_office_find_conflict (&later, &earlier);
+  const char *lost = find_lost_value (self, item, next);
+  SafeguardPairAnswer answer
+      = safeguard_office_choose_row (&(SafeguardRowPair){&later, &earlier,
+                                                         lost != NULL       ? lost
+                                                         : conflict != NULL ? conflict
+                                                                            : "their details",
+                                                         .can_combine = lost != NULL});
+
+  if (answer == SAFEGUARD_PAIR_UNANSWERED)
+    {
+      safeguard_office_doubt_row (&earlier, FALSE);
+      safeguard_office_doubt_row (&later, FALSE);
+    }
+  if (answer == SAFEGUARD_PAIR_COMBINED)
+    safeguard_office_complete_row (&later, &earlier, NULL);
+  if (answer == SAFEGUARD_PAIR_OTHER)
+    next->row->is_repeat = TRUE;
+  else if (answer == SAFEGUARD_PAIR_BOTH
+           || (answer == SAFEGUARD_PAIR_UNANSWERED && !is_update (self, item, next)))
+    item->row->is_separate = TRUE;
+  else
+    carry (self, item, next);
 }
 
 /* A table is not a copy if its items went to several others, or if only it has those that closed.
@@ -400,9 +554,12 @@ keep_own_items (const Comparison *self, Later *later)
         Item *kept = g_memdup2 (item, sizeof *item);
 
         kept->row = &g_array_index (rows, SafeguardOfficeRow, n_kept++);
-        /* This comes first, because adding an item frees any other that has its key. */
+        g_ptr_array_add (self->office->widened, kept);
         g_hash_table_replace (later->of_any_source, &kept->key_without_source, kept);
         g_hash_table_add (later->items, kept);
+        for (guint i = 0; i < G_N_ELEMENTS (kept->loose_keys); i++)
+          if (kept->loose_keys[i] != 0)
+            g_hash_table_replace (later->loose, &kept->loose_keys[i], kept);
         if (item->source == 0)
           continue;
         add_hash (later->sources, hash_with_source (item, 0));
@@ -416,13 +573,15 @@ merge_table (SafeguardOffice *office, const GArray *copies, SafeguardTableCopy *
   const char *answer = safeguard_table_copy_get_answer (office, copy);
   g_autoptr (GArray) items = g_array_sized_new (FALSE, FALSE, sizeof (Item), copy->facts->len);
   g_autofree gboolean *is_carried = g_new0 (gboolean, copy->table->rows->len + 1);
+  g_autoptr (GPtrArray) doubtful = g_ptr_array_new ();
   Comparison self = {office,
                      copy,
                      later,
                      items,
                      .is_answered = answer != NULL,
                      .is_said_separate = answer != NULL && safeguard_office_says ("no", answer),
-                     .is_carried = is_carried};
+                     .is_carried = is_carried,
+                     .doubtful = doubtful};
 
   list_items (&self);
   SAFEGUARD_ARRAY_FOREACH (Item, item, items)
@@ -431,6 +590,8 @@ merge_table (SafeguardOffice *office, const GArray *copies, SafeguardTableCopy *
     safeguard_table_copy_compare (office, copies, copy);
   if (copy->table->is_left_out)
     return;
+  for (guint i = 0; i < doubtful->len; i += 2)
+    settle_item (&self, doubtful->pdata[i], doubtful->pdata[i + 1]);
   report (&self);
   keep_own_items (&self, later);
 }
@@ -438,12 +599,13 @@ merge_table (SafeguardOffice *office, const GArray *copies, SafeguardTableCopy *
 void
 safeguard_office_merge_carried_items (SafeguardOffice *self, GArray *copies)
 {
-  g_autoptr (GHashTable) items = g_hash_table_new_full (g_int64_hash, g_int64_equal, g_free, NULL);
+  g_autoptr (GHashTable) items = g_hash_table_new (g_int64_hash, g_int64_equal);
+  g_autoptr (GHashTable) loose = g_hash_table_new (g_int64_hash, g_int64_equal);
   g_autoptr (GHashTable) ids = g_hash_table_new (g_int64_hash, g_int64_equal);
   g_autoptr (GHashTable) of_any_source = g_hash_table_new (g_int64_hash, g_int64_equal);
   g_autoptr (GHashTable) sources
       = g_hash_table_new_full (g_int64_hash, g_int64_equal, g_free, NULL);
-  Later later = {items, of_any_source, ids, sources};
+  Later later = {items, of_any_source, loose, ids, sources};
 
   SAFEGUARD_ARRAY_FOREACH (SafeguardTableCopy, copy, copies)
     {

@@ -2,6 +2,8 @@
 /* Decides whether the colour of its row means that an action or a risk is closed. */
 #include "safeguard-office-formats-private.h"
 
+#include "safeguard-office-doubts-private.h"
+
 #include <string.h>
 
 /* A row's look is a SafeguardColour for its fill, or this plus one for its text. */
@@ -193,16 +195,8 @@ ask (const SafeguardOfficeLine *line, guint look)
   question->kind = kind;
   question->n_affected++;
   question->is_about_values = TRUE;
-  question->is_about_rows = safeguard_office_table_is (line->table, "actions");
-}
-
-gboolean
-safeguard_office_is_colour_unclear (const SafeguardOfficeLine *line)
-{
-  const SafeguardOfficeColours *colours = line->table->colours;
-
-  return colours != NULL
-         && colours->meanings[find_look (line->table, line->row)] == SAFEGUARD_COLOUR_MEANS_EITHER;
+  question->is_about_rows = TRUE;
+  safeguard_office_doubt_row (line, FALSE);
 }
 
 SafeguardDayNumber
@@ -221,15 +215,13 @@ safeguard_office_close_by_colour (const SafeguardOfficeLine *line, SafeguardDayN
     ask (line, look);
   if (table->colours->meanings[look] != SAFEGUARD_COLOUR_MEANS_CLOSED)
     return 0;
-  if (safeguard_office_is_said_open (line))
-    safeguard_office_warn (line->office, safeguard_office_place (line, NULL),
-                           "this row's colour means closed, but a cell says that it is open. It is "
-                           "treated as closed");
-  else
-    safeguard_office_remark (line->office, SAFEGUARD_YEAR_REMARK_READ_AS,
-                             safeguard_office_place (line, NULL),
-                             "this row's colour means closed. It has no closing date, so it is "
-                             "treated as closed on every date");
+  if (safeguard_office_is_said_open (line)
+      && safeguard_office_confirm_ending (line, SAFEGUARD_ENDING_DONE) == SAFEGUARD_ENDING_NONE)
+    return 0;
+  safeguard_office_remark (line->office, SAFEGUARD_YEAR_REMARK_READ_AS,
+                           safeguard_office_place (line, NULL),
+                           "this row's colour means closed. It has no closing date, so it is "
+                           "treated as closed on every date");
 
   return SAFEGUARD_SOME_DAY;
 }

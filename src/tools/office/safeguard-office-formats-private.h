@@ -57,8 +57,6 @@ void safeguard_office_check_ticks (SafeguardOffice *self, SafeguardOfficeTable *
  * a colour that might mean closed. */
 SafeguardDayNumber safeguard_office_close_by_colour (const SafeguardOfficeLine *line,
                                                      SafeguardDayNumber ended);
-/* Whether that function asked about the colour of this open row. */
-gboolean safeguard_office_is_colour_unclear (const SafeguardOfficeLine *line);
 
 /* safeguard-office-colour-key.c */
 typedef enum

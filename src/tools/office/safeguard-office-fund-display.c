@@ -2,6 +2,8 @@
 /* Asks about money that a sheet shows in another unit, hides or marks as unpaid. */
 #include "safeguard-office-budget-private.h"
 
+#include "safeguard-office-doubts-private.h"
+
 #include <string.h>
 
 /* A longer text describes a payment. */
@@ -134,6 +136,68 @@ safeguard_office_check_unit (SafeguardOffice *self,
         continue;
       ask_unit (&(SafeguardOfficeLine){self, table, row}, column, unit);
       is_asked[unit] = TRUE;
+    }
+}
+
+/* The number of digits after the point in an amount; 0 for any other text. */
+static gsize
+count_decimals (const char *text)
+{
+  const char *point = strchr (text, '.');
+  double pounds;
+
+  return point != NULL && safeguard_office_read_pounds (text, &pounds)
+             ? strspn (point + 1, "0123456789")
+             : 0;
+}
+
+/* Pounds have two decimal places. A workbook's number may have more, but never ends in 0. */
+static const SafeguardOfficeRow *
+find_doubtful_point (const SafeguardOfficeTable *table, const SafeguardOfficeColumn *column)
+{
+  const SafeguardOfficeRow *found = NULL;
+
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
+    {
+      const char *text = safeguard_office_cell (row, column->index);
+      gsize n = count_decimals (text);
+
+      if (n != 0 && n != 3)
+        return NULL;
+      if (found == NULL && n == 3
+          && (table->sheet->display == NULL || strchr (text, '.')[3] == '0'))
+        found = row;
+    }
+
+  return found;
+}
+
+void
+safeguard_office_check_points (SafeguardOffice *self,
+                               SafeguardOfficeTable *table,
+                               const SafeguardOfficeColumn *column)
+{
+  static const SafeguardOfficeChoice choices[]
+      = {{"thousands", "it separates thousands"}, {"decimal", "it is a decimal point"}, {NULL}};
+  SafeguardOfficeLine line = {self, table, find_doubtful_point (table, column)};
+
+  if (line.row == NULL || safeguard_office_find_unit (table, column) != SAFEGUARD_UNIT_POUNDS)
+    return;
+
+  SafeguardOfficeDoubt doubt
+      = {"fund", safeguard_office_place_in (&line, column),
+         safeguard_office_print (self, "points in %s", safeguard_office_digest_table (self, table)),
+         "This amount has three digits after a point. What does the point mean?", choices};
+
+  if (safeguard_office_decide (self, &doubt) != 0)
+    return;
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
+    {
+      const char *text = safeguard_office_cell (row, column->index), *point = strchr (text, '.');
+
+      if (count_decimals (text) == 3)
+        row->cells[column->index]
+            = safeguard_office_print (self, "%.*s%s", (int)(point - text), text, point + 1);
     }
 }
 

@@ -342,9 +342,6 @@ read_incident (SafeguardOfficeLine *line, gpointer tables)
   if (incident.ref == NULL && safeguard_year_incident_get_first_date (&incident) == 0
       && incident.notified == 0)
     return safeguard_office_lacks (line, "known", "date on which the incident became known");
-  /* Two children may be harmed in the same way on one day. */
-  if (incident.ref != NULL && !safeguard_office_is_new (line, incident.ref, incident.what))
-    return FALSE;
 
   SafeguardReviewDecision decision = read_decision (line);
 

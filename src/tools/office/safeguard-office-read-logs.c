@@ -30,8 +30,6 @@ read_audit (SafeguardOfficeLine *line, gpointer data)
 
   if (audit.theme == NULL && audit.ref == NULL)
     return safeguard_office_lacks (line, "title", "theme");
-  if (!safeguard_office_is_new (line, audit.ref, audit.theme))
-    return FALSE;
   audit.planned = safeguard_office_get_day (line, "planned", NULL);
   audit.done = safeguard_office_get_end (line, "done");
 
@@ -77,8 +75,6 @@ read_dispute (SafeguardOfficeLine *line, gpointer data)
 
   if (dispute.ref == NULL && dispute.about == NULL && dispute.raised == 0)
     return safeguard_office_lacks (line, "title", "dispute");
-  if (!safeguard_office_is_new (line, dispute.ref, dispute.about))
-    return FALSE;
   if (dispute.by == NULL && between[0] != NULL)
     {
       dispute.by = between[0];
@@ -164,8 +160,6 @@ read_decision (SafeguardOfficeLine *line, gpointer data)
 
   if (decision.title == NULL && decision.ref == NULL)
     return safeguard_office_lacks (line, "title", "decision");
-  if (!safeguard_office_is_new (line, decision.ref, decision.title))
-    return FALSE;
   if (decision.day == 0)
     decision.day = meeting != NULL ? meeting->day : safeguard_office_get_day_above (line);
   if (meeting == NULL)

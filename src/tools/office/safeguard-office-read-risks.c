@@ -59,8 +59,6 @@ read_risk (SafeguardOfficeLine *line, gpointer data)
 
   if (risk.title == NULL && (risk.ref == NULL || safeguard_office_has (line, "title")))
     return safeguard_office_lacks (line, "title", "risk");
-  if (!safeguard_office_is_new (line, risk.ref, risk.title))
-    return FALSE;
   if (group != NULL && group->limit == SAFEGUARD_NOT_COUNTED)
     group->limit = safeguard_office_read_count (safeguard_office_get (line, "limit"));
   read_score (line, &risk);

@@ -26,6 +26,7 @@ safeguard_office_sheet_free (SafeguardOfficeSheet *sheet)
   g_ptr_array_unref (sheet->notes);
   g_hash_table_unref (sheet->legend);
   g_hash_table_unref (sheet->held);
+  g_hash_table_unref (sheet->times);
   g_clear_pointer (&sheet->formatting, safeguard_formatting_unref);
   g_clear_pointer (&sheet->display, safeguard_sheet_display_unref);
   g_free (sheet);
@@ -66,6 +67,11 @@ read_cell (SafeguardOffice *self,
 
       const char *text = safeguard_office_print (self, "%04u-%02u-%02u", year, month, day);
 
+      if (value.seconds >= 60)
+        {
+          text = g_string_chunk_insert (self->texts, text);
+          g_hash_table_insert (sheet->times, (gpointer)text, GUINT_TO_POINTER (value.seconds / 60));
+        }
       safeguard_office_hold_day (sheet->held, text, value.day);
       return text;
     }
@@ -124,7 +130,8 @@ safeguard_office_new_sheet (SafeguardOffice *self, SafeguardCellPlace at, gboole
                                   g_array_new (FALSE, FALSE, sizeof (SafeguardOfficeRow)),
                                   g_ptr_array_new (),
                                   g_hash_table_new (NULL, NULL),
-                                  g_hash_table_new (NULL, NULL)};
+                                  g_hash_table_new (NULL, NULL),
+                                  .times = g_hash_table_new (NULL, NULL)};
   sheet->struck_rows = g_array_new (FALSE, FALSE, sizeof (SafeguardOfficeRow));
   g_ptr_array_add (self->sheets, sheet);
 

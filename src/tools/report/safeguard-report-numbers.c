@@ -325,7 +325,7 @@ static void
 write_cases (Writer *self)
 {
   begin (self, "disputes");
-  add_count (self, "raised", "dispute_rows", NULL);
+  add_count (self, "raised", "dispute_rows", "raised");
   add_count (self, "settled", "dispute_rows", "settled");
   add_column (self, "working_days_to_settle", "dispute_rows", "working_days");
   add_keys (self, "open_at_the_end", "settled", SAFEGUARD_REPORT_NO);

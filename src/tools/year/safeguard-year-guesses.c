@@ -16,7 +16,8 @@ typedef struct
   GPtrArray *guessed;    /* of SafeguardYearColumn; may be NULL */
   const SafeguardYearColumn *columns;
   guint n_columns;
-  GHashTable *lost; /* a row's number -> the reason that names its lost cell; may be NULL */
+  GHashTable *doubted; /* a row's number -> whether it may be open; may be NULL */
+  GHashTable *lost;    /* a row's number -> the reason that names its lost cell; may be NULL */
 } Table;
 
 typedef struct
@@ -29,10 +30,13 @@ typedef struct
   GPtrArray *copies;
 } Index;
 
+static const SafeguardYearGuess unanswered = {"a question about these records is unanswered", TRUE};
+
 static void
 table_clear (gpointer data)
 {
   g_clear_pointer (&((Table *)data)->guessed, g_ptr_array_unref);
+  g_clear_pointer (&((Table *)data)->doubted, g_hash_table_unref);
   g_clear_pointer (&((Table *)data)->lost, g_hash_table_unref);
 }
 
@@ -173,29 +177,57 @@ add_tables (Index *self, const SafeguardYearRecords *records)
   g_array_sort (self->tables, compare_rows);
 }
 
-/* Tables with the same headings share a question, so it applies to every table of its kind. */
+/* Tables with the same headings share a question, so it applies to every table of its kind, unless
+ * it is about particular rows. */
 static void
 add_questions (Index *self, const SafeguardYearRecords *records)
 {
   g_autoptr (GHashTable) asked = g_hash_table_new (g_str_hash, g_str_equal);
-  g_autoptr (GHashTable) asked_of_all = g_hash_table_new (g_str_hash, g_str_equal);
-  SafeguardYearGuess guess = {"a question about these records is unanswered", TRUE};
 
   SAFEGUARD_ARRAY_FOREACH (SafeguardYearQuestion, question, records->questions)
     {
       if (question->kind == NULL || is_at_guessed_heading (self, &question->at))
         continue;
-      g_hash_table_add (asked, (gpointer)question->kind);
       if (!question->is_about_rows)
-        g_hash_table_add (asked_of_all, (gpointer)question->kind);
-      add_to_kind (self, question->kind, guess);
+        g_hash_table_add (asked, (gpointer)question->kind);
+      add_to_kind (self, question->kind, unanswered);
     }
   SAFEGUARD_ARRAY_FOREACH (Table, table, self->tables)
     if (g_hash_table_contains (asked, table->kind))
       {
-        table->has_question |= g_hash_table_contains (asked_of_all, table->kind);
-        add_guess (&table->guess, guess);
+        table->has_question = TRUE;
+        add_guess (&table->guess, unanswered);
       }
+}
+
+static gboolean
+is_doubted (const Table *table, const SafeguardCellPlace *at)
+{
+  return table != NULL && table->doubted != NULL
+         && g_hash_table_contains (table->doubted, GUINT_TO_POINTER (at->row));
+}
+
+static gboolean
+is_closed_in_doubt (const Table *table, const SafeguardCellPlace *at)
+{
+  return is_doubted (table, at)
+         && g_hash_table_lookup (table->doubted, GUINT_TO_POINTER (at->row)) != NULL;
+}
+
+static void
+add_doubted_rows (Index *self, const SafeguardYearRecords *records)
+{
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearDoubtedRow, row, records->doubted_rows)
+    {
+      Table *table = (Table *)find_table (self, &row->at);
+
+      if (table == NULL || is_closed_in_doubt (table, &row->at))
+        continue;
+      if (table->doubted == NULL)
+        table->doubted = g_hash_table_new (NULL, NULL);
+      g_hash_table_insert (table->doubted, GUINT_TO_POINTER (row->at.row),
+                           GINT_TO_POINTER (row->may_be_open));
+    }
 }
 
 /* Whether a lost cell in @column makes its table provisional. A register's marks and the fund's
@@ -327,7 +359,14 @@ make_cautious (Index *self, const SafeguardYearRecords *records)
 
       reopen_incident (find_table (self, &incident->at), incident);
     }
-  REOPEN (self, "disputes", cautious->disputes, SafeguardYearDispute, "settled", settled);
+  for (guint i = 0, n = copy_if_guessed (self, "disputes", &cautious->disputes); i < n; i++)
+    {
+      SafeguardYearDispute *dispute = &g_array_index (cautious->disputes, SafeguardYearDispute, i);
+      const Table *table = find_table (self, &dispute->at);
+
+      if (is_guessed (table, "settled") || is_closed_in_doubt (table, &dispute->at))
+        dispute->settled = 0;
+    }
   REOPEN (self, "audits", cautious->audits, SafeguardYearAudit, "reported", reported);
   REOPEN (self, "policies", cautious->policies, SafeguardYearPolicy, "reviewed", reviewed);
   for (guint i = 0, n = copy_if_guessed (self, "risks", &cautious->risks); i < n; i++)
@@ -335,8 +374,9 @@ make_cautious (Index *self, const SafeguardYearRecords *records)
       SafeguardYearRisk *risk = &g_array_index (cautious->risks, SafeguardYearRisk, i);
       const Table *table = find_table (self, &risk->at);
 
-      if (!risk->is_certainly_closed
-          && (is_guessed (table, "closed") || is_guessed (table, "notes")))
+      if (is_closed_in_doubt (table, &risk->at)
+          || (!risk->is_certainly_closed
+              && (is_guessed (table, "closed") || is_guessed (table, "notes"))))
         risk->closed = 0;
     }
 }
@@ -357,6 +397,7 @@ get_index (const SafeguardYearRecords *records)
       self->copies = g_ptr_array_new_with_free_func ((GDestroyNotify)g_array_unref);
       add_tables (self, records);
       add_questions (self, records);
+      add_doubted_rows (self, records);
       self->has_guesses = g_hash_table_size (self->kinds) > 0;
       add_lost_cells (self, records);
       add_unclear_meetings (self, records);
@@ -370,14 +411,14 @@ get_index (const SafeguardYearRecords *records)
 
 /* --- looking up */
 
-/* NULL unless the table has a guess. */
+/* NULL unless the table has a guess, or the row is in doubt. */
 static const Table *
 find_guessed_table (const SafeguardYearRecords *records, const SafeguardCellPlace *at)
 {
   const Index *self = get_index (records);
   const Table *table = g_hash_table_size (self->kinds) > 0 ? find_table (self, at) : NULL;
 
-  return table != NULL && table->guess.reason != NULL ? table : NULL;
+  return table != NULL && (table->guess.reason != NULL || is_doubted (table, at)) ? table : NULL;
 }
 
 gboolean
@@ -402,6 +443,8 @@ safeguard_year_find_guess (const SafeguardYearRecords *records, const SafeguardC
 
   if (table == NULL)
     return (SafeguardYearGuess){NULL};
+  if (!table->guess.decides && is_doubted (table, at))
+    return unanswered;
   if (table->guess.reason != NULL || table->lost == NULL)
     return table->guess;
 
@@ -441,6 +484,8 @@ is_closed_by_guess (const Table *table, const SafeguardYearAction *action)
   gboolean is_date_guessed = is_guessed (table, "finished");
   gboolean is_status_guessed = is_guessed (table, "status");
 
+  if (is_closed_in_doubt (table, &action->at))
+    return TRUE;
   if ((action->has_end_date && !is_date_guessed) || (action->has_end_status && !is_status_guessed))
     return FALSE;
 
@@ -469,7 +514,7 @@ safeguard_year_action_is_uncertain (const SafeguardYearRecords *records,
   const Table *table = find_guessed_table (records, &action->at);
 
   return table != NULL
-         && (table->has_question || action->may_be_closed || is_guessed (table, "due")
+         && (table->has_question || is_doubted (table, &action->at) || is_guessed (table, "due")
              || is_guessed (table, "revised")
              || safeguard_year_action_may_be_open (records, action, on));
 }
