@@ -166,6 +166,16 @@ use_record_steps (SafeguardCaseworkRules *rules, SafeguardCaseworkStep *step)
     add_events (rules, &step->ended_by, ended_by);
 }
 
+/* @names may be NULL. */
+static gboolean
+are_states (const SafeguardCaseworkRules *rules, const SafeguardNode *names)
+{
+  SAFEGUARD_NODE_FOREACH (name, names)
+    if (safeguard_casework_rules_resolve (rules, SAFEGUARD_CASEWORK_STATES, name) == NULL)
+      return FALSE;
+  return TRUE;
+}
+
 static void
 check_step (const SafeguardCaseworkRules *rules,
             const SafeguardCaseworkStep *step,
@@ -191,6 +201,8 @@ check_step (const SafeguardCaseworkRules *rules,
   else if (date_from != NULL
            && safeguard_casework_rules_find (rules, SAFEGUARD_CASEWORK_FIELDS, date_from) == NULL)
     problem = "the value of 'date-from' is not one of the fields";
+  else if (!are_states (rules, step->counts_from))
+    problem = "a value of 'counts-from' is not one of the states";
   else if (safeguard_node_get (node, "limit") != NULL
            && (is_new
                || !safeguard_node_equal (safeguard_node_get (node, "limit"),
@@ -248,6 +260,7 @@ safeguard_casework_step_compile (SafeguardCaseworkRules *rules,
   step->limit = read_values (rules, step, "limit", log);
   step->suggests = read_values (rules, step, "suggests", log);
   step->drifts_after = read_values (rules, step, "drifts-after", log);
+  step->counts_from = safeguard_casework_rule_get (step, "counts-from");
   step->is_response = safeguard_casework_rule_is_set (step, "response");
   step->is_once = safeguard_casework_rule_is_set (step, "once");
   step->is_single = safeguard_casework_rule_is_set (step, "single");
