@@ -271,6 +271,7 @@ safeguard_casework_step_compile (SafeguardCaseworkRules *rules,
     step->chased_if = safeguard_when_read (rules, chased, log);
   step->answers_reports = safeguard_casework_rule_is_set (step, "answers");
   step->has_own_reports = safeguard_casework_rule_is_set (step, "own-reports");
+  step->asks_after_import = safeguard_casework_rule_is_set (step, "asks-after-import");
   step->warns = safeguard_casework_rule_is_set (step, "warns");
   step->is_social_cares = whose != NULL ? safeguard_node_as_choice (whose, owners, log) == 1
                                         : step->timescale != NULL;
