@@ -56,7 +56,7 @@ class TellingTheSocialWorker(unittest.TestCase):
     def test_an_acceptance_is_enough_until_the_case_ends(self):
         accepted = f'{SCHOOL} neglect; referral-sent; tick; referral-decided; wait 7'
         self.assertEqual(len(self.find(f'{accepted}; first-day-absent')), 1)
-        for end in 'no-further-action', 'assessment-completed', 'case-closed':
+        for end in 'no-further-action', 'assessment-completed; wait 32', 'case-closed':
             self.assertEqual(self.find(f'{accepted}; {end}; first-day-absent'), [], end)
 
     def test_it_is_for_today(self):
@@ -68,7 +68,7 @@ class TellingTheSocialWorker(unittest.TestCase):
             self.assertIn('update-social-worker', play(f'{self.PLAN}; facts {news}').view.steps)
 
     def test_when_it_does_not_start(self):
-        for before in (SCHOOL, f'{self.ACCEPTED}; assessment-completed',
+        for before in (SCHOOL, f'{self.ACCEPTED}; assessment-completed; wait 32',
                        *(self.NEED.replace('safeguarding-lead', keeper) for keeper in ('parent', 'social-worker'))):
             self.assertEqual(self.find(f'{before}; first-day-absent'), [], before)
 

@@ -253,9 +253,9 @@ class Closure(HistoryTest):
     def test_a_child_in_a_mental_health_unit_needs_a_plan(self):
         self.expect('open plan-discharge', TEEN, NEED_PLAN, 'facts in-mental-health-unit; case-closed')
 
-    def test_an_old_closure_of_a_lesser_sign_is_only_listed(self):
+    def test_a_closure_from_an_earlier_version_answers_no_more(self):
         refused = 'contact-received; no-further-action; stored-by-1.4; wait 300'
-        self.assertIn('decide-on-harm', self.expect('closed -urgent', f'{COUNCIL} domestic-abuse', refused).ended)
+        self.expect('urgent decide-on-harm manager-review', f'{COUNCIL} domestic-abuse', refused)
         self.expect('urgent decide-on-harm', f'{COUNCIL} domestic-abuse; facts sexual-abuse', refused)
         self.expect('urgent', COUNCIL, NEED_PLAN, 'facts domestic-abuse; case-closed; stored-by-1.4')
 
@@ -301,7 +301,7 @@ class Drift(HistoryTest):
         self.expect('manager-review/delay', *late, 'tick manager-review/delay; wait 70')
 
     def test_missing_data_is_not_drift(self):
-        self.expect('open -urgent', 'child-in-need-plan-began; stored-by-1.4; wait 400')
+        self.expect('open -urgent', 'child-in-need-plan-began; saved-in-a-file; wait 400')
         self.expect('open -urgent', COUNCIL, 'wait 400; imported stage=child-in-need-plan at=2025-03-04')
 
 

@@ -36,7 +36,7 @@ class Care(HistoryTest):
             self.assertEqual(list_dates('temporary-approval', *moves), [due])
 
     def test_a_changed_type_or_an_import_gives_no_date(self):
-        for start in f'{CARE} placement-type=other', f'{COUNCIL}; imported stage=looked-after':
+        for start in f'{CARE} placement-type=other', f'{COUNCIL}; imported stage=looked-after at=2025-03-03':
             self.assertEqual(list_dates('temporary-approval', start, f'wait 1; placement-described {TEMPORARY}'), [''])
 
     def test_a_return_home_counts_from_the_move(self):

@@ -204,13 +204,11 @@ class CareDeadlines(unittest.TestCase):
             self.assertIn(case.tasks[task].id, [clock.checklist_id for clock in case.result.due if clock.overdue])
             self.assertEqual((case.tasks[task].basis, case.tasks['reviewing-officer'].state), ('law', 'due'))
 
-    def test_a_stored_placement_is_spared_even_if_it_is_corrected(self):
+    def test_a_placement_binds_whichever_program_stored_it(self):
         case = placed_live()
         case.record = case.record.area.load(re.sub(r',"duties-shown":[^,}]+', '', case.record.to_json()))
-        case.record.correct(case.last, 'Wrong date', at='2025-03-04')
         case.on('2025-03-25').add('looked-after-child-visited')
-        self.assertEqual([case.tasks[name].state for name in ('placement-plan', 'care-plan')], ['due', 'due'])
-        self.assertEqual(case.add('placement-made').on('2025-04-02').tasks['placement-plan'].state, 'overdue')
+        self.assertEqual([case.tasks[name].state for name in ('placement-plan', 'care-plan')], ['overdue', 'overdue'])
 
     def test_another_placement_replaces_a_placement_plan_only_if_it_is_in_time(self):
         for day, expected in (('2025-03-10', [('2025-03-17', 'due')]),

@@ -64,4 +64,6 @@ CONCERNS = [(entries, None) for entries in (
     f'{COUNCIL}; private-fostering-notified; private-fostering-visited',
     f'{SCHOOL} abuse; referral-sent; no-further-action; decision-challenged',
     f'{SCHOOL_NEED}; first-day-absent',
+    f'{COUNCIL} looked-after',
+    f'{COUNCIL}; became-looked-after placement-type=foster-care',
 )]
