@@ -15,6 +15,11 @@ char *safeguard_other_names_find_doubtful (const SafeguardKind *kind,
                                            const SafeguardFields *fields,
                                            const char *type,
                                            const SafeguardNode *given);
+/* The doubtful name of a choice in @replaced, if a correction with @given leaves that choice alone.
+ * Otherwise NULL. */
+const char *safeguard_other_names_find_kept (const SafeguardFields *fields,
+                                             const SafeguardNode *given,
+                                             SafeguardEvent *replaced);
 /* Explains those names in the last entry, and in any that was made on the date of the result. */
 void safeguard_other_names_add_notices (const SafeguardContext *context,
                                         SafeguardSummaryParts *parts);
