@@ -3622,7 +3622,7 @@ funding:
     quality-assurance-post: {name: Quality assurance post, kind: expenditure, cite: {document: arrangements, section: How the Arrangements will be Funded}}
     partnership-work: {name: Work of the partnership, kind: expenditure, note: the document does not name any other expenditure heading, cite: {document: arrangements, section: How the Arrangements will be Funded}}
   contributors:
-    health: {name: the clinical commissioning group, heading: health-contribution, cite: {document: arrangements, section: How the Arrangements will be Funded}}
+    health: {name: the clinical commissioning group, successor: {name: the integrated care board, from: 2022-07-01}, heading: health-contribution, cite: {document: arrangements, section: How the Arrangements will be Funded}}
     stockport-nhs-foundation-trust: {name: Stockport NHS Foundation Trust, also: [stockport-ft, stockport-nhs-ft, foundation-trust], heading: health-contribution, cite: {document: arrangements, section: How the Arrangements will be Funded}}
     police: {name: Greater Manchester Police, heading: police-contribution, cite: {document: arrangements, section: How the Arrangements will be Funded}}
     probation: {name: the probation service, heading: probation-contribution, cite: {document: arrangements, section: How the Arrangements will be Funded}}
