@@ -7,6 +7,7 @@
 #include "safeguard-new-date-private.h"
 
 #define SAFEGUARD_FIELD_RISK_NOT_KNOWN "risk-not-known"
+#define SAFEGUARD_DISPUTE_ITEM_RISK_AFTER_CLOSURE "risk-after-closure"
 #define SAFEGUARD_DISPUTE_ITEM_ESCALATE_RISK "escalate-for-risk"
 #define SAFEGUARD_DISPUTE_IS_CLOSED "The disagreement is closed."
 #define SAFEGUARD_DISPUTE_STAGE_ENDED "The stage has ended."

@@ -1,0 +1,60 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""A dispute closes while a child is at risk."""
+import unittest
+
+import safeguard
+
+
+def evaluate(*steps, now='2026-03-20T12:00'):
+    """Each entry is a day after the one before."""
+    record = safeguard.Area.open('leeds', now=now).create('dispute')
+    record.add('raised', at='2026-03-02', by='school', parties=['school', 'local-authority'])
+    record.add('at-risk', at='2026-03-02')
+    for day, step in enumerate(steps, 3):
+        event, *fields = step.split()
+        record.add(event, dict(field.split('=') for field in fields), at=f'2026-03-{day:02}')
+    return record.evaluate()
+
+
+def find(result):
+    return next((item for item in result.checklist if item.id == 'risk-after-closure'), None)
+
+
+class Closure(unittest.TestCase):
+    def test_the_latest_closure_decides_how_urgently_to_ask(self):
+        for *steps, urgency in [('withdrawn', 'today'), ('escalated', 'withdrawn outcome=Dropped', 'today'),
+                                ('resolved decision=upheld', 'today'), ('resolved', 'next'),
+                                ('resolved', 'reopened', 'withdrawn', 'today')]:
+            result = evaluate(*steps)
+            self.assertEqual((result.status, find(result).state, find(result).urgency), ('open', 'due', urgency), steps)
+
+    def test_a_closure_that_shows_action_asks_nothing(self):
+        for steps in [('resolved decision=changed',), ('resolved outcome=Visited',), ('escalated to=model-senior-managers', 'resolved'),
+                      ('resolved decision=upheld', 'reopened', 'resolved decision=changed')]:
+            result = evaluate(*steps)
+            self.assertEqual((result.status, find(result).state), ('closed', 'not-needed'), steps)
+
+    def test_the_answer_stays_as_done(self):
+        for closure in 'withdrawn', 'resolved':
+            result = evaluate(closure, 'at-risk-ended')
+            self.assertEqual((result.status, find(result).state, find(result).ended_by), ('closed', 'done', 'e4'))
+            self.assertNotIn('no effect', ' '.join(result.summary.notices))
+
+    def test_a_risk_that_ended_first_asks_nothing(self):
+        result = evaluate('at-risk-ended', 'withdrawn')
+        self.assertEqual((result.status, find(result)), ('closed', None))
+
+    def test_reopening_keeps_the_question(self):
+        self.assertEqual(find(evaluate('withdrawn', 'reopened')).state, 'due')
+
+    def test_a_new_report_replaces_the_question(self):
+        result = evaluate('withdrawn', 'at-risk')
+        self.assertEqual((find(result).state, result.summary.urgency), ('not-needed', 'today'))
+
+    def test_old_history_stays_closed(self):
+        self.assertEqual(evaluate('withdrawn', now='2026-06-03').status, 'open')
+        self.assertEqual(evaluate('withdrawn', now='2026-06-04').status, 'closed')
+
+
+if __name__ == '__main__':
+    unittest.main()
