@@ -23,6 +23,8 @@ typedef enum
 
 /* Call this before @review is evaluated. The conditions under `waits-while` use it. */
 void safeguard_review_set_need (SafeguardReview *review, SafeguardRapidReviewNeed need);
+/* The national panel has answered that it will hold a national review. */
+void safeguard_review_set_taken_over (SafeguardReview *review);
 /* The conditions under `states` use it too. */
 void safeguard_review_ruling_copy_need (SafeguardReviewRuling *self, SafeguardReview *review);
 /* Whether an event of @type ends no step yet, because it withholds a report that is unwritten. */

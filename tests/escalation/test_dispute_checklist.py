@@ -72,8 +72,7 @@ class ClosureWhileAtRisk(unittest.TestCase):
         record, withdrawal = self.close('withdrawn')
         item, result = items(record)['at-risk'], record.evaluate()
         self.assertEqual((item.state, item.done, item.ended_by), ('not-recorded', None, withdrawal))
-        self.assertEqual(result.status, 'closed')
-        self.assertIn('The child was at risk', str(result.summary))
+        self.assertEqual((result.status, result.summary.steps[0].checklist_id), ('open', 'risk-after-closure'))
 
     def test_no_closure_says_that_the_risk_ended(self):
         for event in 'resolved', 'decided':
@@ -255,10 +254,9 @@ class Risks(unittest.TestCase):
         record = raised()
         record.add('at-risk')
         record.add('withdrawn')
-        before = set(record.evaluate().summary.notices)
+        self.assertEqual(first_step(record), ('risk-after-closure', 'at-risk-ended', 'today'))
         record.add('at-risk-ended')
-        warning, = before ^ set(record.evaluate().summary.notices)
-        self.assertIn(warning, before)
+        self.assertEqual(record.evaluate().status, 'closed')
 
     def test_an_unknown_risk_comes_first(self):
         record = raised(risk_not_known=True)
