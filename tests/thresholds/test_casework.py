@@ -145,14 +145,14 @@ class Closures(unittest.TestCase):
         case.on('2025-09-01').add('note', text='Address updated.')
         self.assertEqual((case.result.status, case.urgent), ('closed', set()))
 
-    def test_only_a_new_closure_is_questioned_for_an_unseen_child(self):
+    def test_any_stored_closure_is_questioned_for_an_unseen_child(self):
         case = Case(significant_welfare_concern=True)
         closure = case.add('referral-received referral-decided assessment-completed case-closed')
         self.assertEqual(case.urgent, {f'manager-review@{closure}'})
         stored = json.loads(case.record.to_json())
         for event in stored['events']:
             event.pop('approval-offered', None)
-        self.assertEqual(case.record.area.load(stored).evaluate().status, 'closed')
+        self.assertEqual(case.record.area.load(stored).evaluate().status, 'open')
 
 
 class Stages(unittest.TestCase):

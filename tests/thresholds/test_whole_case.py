@@ -277,12 +277,10 @@ class Duties(unittest.TestCase):
         door = safeguard.Door()
         for seed in range(20):
             events = list(random_events(seed))
-            # Like a record from before 1.5, the request is not expected to show that the child was seen.
             stored = {'safeguard-record': 1, 'kind': 'concern', 'id': 'c-1', 'area': 'rutland',
                       'events': [{'id': f'e{n}', **event} for n, event in enumerate(events, 1)]}
             summary = AREA.load(json.dumps(stored)).evaluate().summary
-            answer = door.ask('journey', policy='rutland', model=True, at=NOW,
-                              input={'id': 'c-1', 'events': events})['summary']
+            answer = door.ask('journey', policy='rutland', model=True, at=NOW, input=stored)['summary']
             with self.subTest(seed=seed):
                 self.assertEqual((answer['headline'], [(step['checklist_id'], step['by']) for step in answer['steps']]),
                                  (summary.headline, [(step.checklist_id, step.by) for step in summary.steps]))

@@ -17,15 +17,8 @@ PAIRS = [*pairs_concern.PAIRS, *pairs_incident.PAIRS, *pairs_other.PAIRS]
 # The national rules, and each area that has events of its own.
 AREAS = 'rutland', 'stockport', 'salford', 'cheshire-west-and-chester'
 
-ONE_ENQUIRY = 'Two enquiries share one task, so the outcome of either ends it.'
-MAX_WRONG = 7
+MAX_WRONG = 1
 WRONG = {
-    'concern, enquiries: a "no" that names it, for the first': ONE_ENQUIRY,
-    'concern, enquiries: a "no" that names it, for the second': ONE_ENQUIRY,
-    'concern, enquiries: a "yes" that names it, for the first': ONE_ENQUIRY,
-    'concern, enquiries: a "yes" that names it, for the second': ONE_ENQUIRY,
-    'concern, challenges: a refusal that names it, for the second':
-        'Two challenges share one task, which follows the later one.',
     'incident, a learning review and a local review: it is closed, for the first':
         '`review-closed` closes the whole record. Only sending and publishing the local review stay open.',
 }
