@@ -1,11 +1,10 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The same records must give the same public figures however a sheet arranges them, or the report must ask.
 
-Each subject invents true records, and lays them out by independent choices. exceptions.tsv lists the sheets that still
-publish something false with no question or mark. published.py saves one sheet and its report, to look at.
+Each subject invents true records, and lays them out by independent choices. published.py saves one sheet and its
+report, to look at.
 """
 import collections
-import csv
 import pathlib
 import tempfile
 import unittest
@@ -14,12 +13,7 @@ import published
 
 SEED, SHEETS_FOR_EACH_SUBJECT = 1, 60
 # Asking about everything must not pass, so this many must be right with no question. Raise them as more are.
-MIN_RIGHT = {'attendance': 42, 'actions': 37, 'fund': 39, 'training': 59, 'risks': 57, 'incidents': 59}
-
-
-def read_exceptions():
-    with pathlib.Path(__file__).with_name('exceptions.tsv').open(encoding='utf-8') as file:
-        return {row['sheet']: row['reason'] for row in csv.DictReader(file, delimiter='\t')}
+MIN_RIGHT = {'attendance': 42, 'actions': 37, 'fund': 39, 'training': 59, 'risks': 59, 'incidents': 59}
 
 
 class SameSheetTest(unittest.TestCase):
@@ -34,17 +28,9 @@ class SameSheetTest(unittest.TestCase):
             print(subject, dict(cls.counts[subject]))
 
     def test_nothing_false_is_published_without_a_question_or_mark(self):
-        exceptions = read_exceptions()
         for name, (verdict, reasons) in self.results.items():
-            if name not in exceptions:
-                with self.subTest(name):
-                    self.assertNotEqual(verdict, published.FALSE, '\n'.join(reasons))
-
-    def test_each_exception_has_a_reason_and_is_still_needed(self):
-        for name, reason in read_exceptions().items():
             with self.subTest(name):
-                self.assertTrue(reason)
-                self.assertEqual(self.results[name][0], published.FALSE)
+                self.assertNotEqual(verdict, published.FALSE, '\n'.join(reasons))
 
     def test_enough_sheets_are_right_with_no_question(self):
         for subject, counts in self.counts.items():
