@@ -67,6 +67,14 @@ class YearTest(unittest.TestCase):
             self.assertEqual([row['days_late'] for row in known.table('late')], [61, 31])
         self.assertTrue(year.provisional)
 
+    def test_a_question_about_two_rows_is_answered_in_the_same_way(self):
+        log = b'Date,Course,Attended\n12/05/2025,Neglect,15\n12/05/2025,Neglect,12\n'
+        year = safeguard.Year({'training.csv': log}, on=DAY)
+        question, = year.questions
+        came = [[row['came'] for row in year.with_answers(line).table('training')]
+                for line in question.choices.values()]
+        self.assertEqual(came, [[15, 12], [12], [15]])
+
     def test_a_long_answer_is_read_in_parts(self):
         answer = {**self.year.answer, 'a "name" : [': [[['x,\n  y' * 99]], {}], 'text': '{\n' * 500}
         text = json.dumps(answer, indent=2, separators=(',', ' : '), ensure_ascii=False).encode()

@@ -109,6 +109,24 @@ class CourseTest(Case):
         self.assertEqual([row['state'] for row in year['tables']['training']['rows']], ['held', 'cancelled', 'planned'])
         self.assertEqual((year['questions'], sheets.errors(year)), ([], []))
 
+    def test_a_draft_report_counts_a_future_course_as_neither_held_nor_cancelled(self):
+        files = {'training.csv': 'Course,Date,Booked,Came,Held\nNeglect,15/05/2025,18,15,TRUE\n'
+                                 'Referrals,17/07/2025,3,,FALSE\nSafer sleep,15/01/2026,9,,FALSE\n'
+                                 'Exploitation,16/01/2026,9,,\n'}
+        training = sheets.run(files, (), 'report', 'office', '--year', '2025-26', '--on', '2025-12-31',
+                              '--json')['training']
+        self.assertEqual((training['courses_held'], training['cancelled']), (1, 1))
+
+    def test_a_status_may_mean_that_it_did_not_run(self):
+        log = ('Course,Date,Booked,Came,Status\nNeglect,15/05/2025,18,15,Awaiting feedback\n'
+               'Referrals,17/07/2025,3,,Deferred\n')
+        self.check_values(courses, {'training.csv': log}, {'held': (2, 15), 'cancelled': (1, 15)})
+
+    def test_any_cell_of_a_booking_may_cancel_its_course(self):
+        export = ('Course name,Session date,Organisation,Status,Notes\nNeglect,15/05/2025,Police,Attended,\n'
+                  'Referrals,16/05/2025,Police,Booked,Course cancelled\n')
+        self.check(courses, {'bookings.csv': export}, (1, 1))
+
 
 class MeetingTest(Case):
     REGISTER = {'Executive attendance.csv': 'Organisation,14/05/2025,17/09/2025\nCouncil,TRUE,FALSE\n'
@@ -128,6 +146,10 @@ class MeetingTest(Case):
         year = sheets.year(files, on='2025-12-31')
         self.assertEqual((year['agenda']['meeting'], sheets.errors(year)), ('2026-01-15', []))
         self.check(meetings, files, (1, 2))
+
+    def test_a_status_may_mean_that_it_was_not_held(self):
+        dates = 'Group,Date,Status\nExecutive,15/05/2025,Minutes approved\nExecutive,17/07/2025,Abandoned\n'
+        self.check_values(meetings, {'meetings.csv': dates}, {'held': (2, 0), 'cancelled': (1, 1)})
 
     def test_a_group_is_not_named_after_a_cancellation(self):
         for name in 'Canceled: Executive', 'Executive (cancelled)':

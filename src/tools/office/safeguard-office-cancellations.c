@@ -99,6 +99,13 @@ read_cell (const SafeguardOfficeColumn *column, const char *text)
              : MIN (said, SAFEGUARD_CANCELLATION_PLAIN);
 }
 
+static gboolean
+may_mean_not_held (const char *status)
+{
+  return safeguard_office_begins ("dropped", status) || safeguard_office_begins ("going-on", status)
+         || safeguard_office_begins ("planned", status);
+}
+
 SafeguardOfficeHeld
 safeguard_office_read_held (const SafeguardOfficeLine *line)
 {
@@ -121,7 +128,12 @@ safeguard_office_read_held (const SafeguardOfficeLine *line)
       if (said != SAFEGUARD_CANCELLATION_NONE || !is_status (column))
         continue;
       held.is_unticked = safeguard_office_says ("no", text);
-      held.is_said_held = !held.is_unticked && !safeguard_office_says ("only-planned", text);
+      if (held.is_unticked || safeguard_office_says ("only-planned", text))
+        continue;
+      if (may_mean_not_held (text))
+        held.cancellation = MAX (held.cancellation, SAFEGUARD_CANCELLATION_POSSIBLE);
+      else
+        held.is_said_held = TRUE;
     }
 
   return held;

@@ -150,7 +150,7 @@ safeguard_report_add_guesses (SafeguardYearlyReport *self)
           self->notes,
           (char *)safeguard_report_print (
               self,
-              "Guessed columns are left out of the report. Answer %u %s " HINT_QUESTIONS
+              "Figures in doubt are left out of the report. Answer %u %s " HINT_QUESTIONS
               ". %s about %s: %s",
               n, n == 1 ? "question" : "questions", n == 1 ? "It is" : "The first is", place,
               first->asks));

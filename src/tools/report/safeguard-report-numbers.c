@@ -298,9 +298,9 @@ write_training (Writer *self)
   if (safeguard_report_lacks_rows (self->report, "training"))
     safeguard_json_add_text (self->json, "cancelled", NULL);
   else
-    safeguard_json_add_integer (self->json, "cancelled",
-                                safeguard_report_count_rows (self->report, "course_rows", NULL)
-                                    - self->n_rows);
+    safeguard_json_add_integer (
+        self->json, "cancelled",
+        safeguard_report_count_rows (self->report, "course_rows", "cancelled"));
   add_cells (self, self->n_rows, "places booked came stayed_away");
   add_column (self, "by_agency", "training_by_agency", "came");
   begin (self, "three_months_later");
