@@ -306,5 +306,36 @@ class Links(unittest.TestCase):
             self.assertEqual('to-decide' in [row['outcome'] for row in rows], danger)
 
 
+class EarlierHarm(HistoryTest):
+    """Abuse is first suspected long after a seriously harmed child's case was closed."""
+    ASK = 'ask-about-earlier-harm'
+    WORK = f'referral-received; referral-decided; child-seen; tick; assessment-completed; {CLOSE}'
+    ACCIDENT = f'{COUNCIL} child-seriously-harmed abuse-or-neglect-known-or-suspected=no; {WORK}'
+    ASKED = f'{ACCIDENT}; wait 400; facts abuse'
+
+    def test_a_routine_task_asks(self):
+        for sign in 'abuse', 'non-accidental-injury', 'abuse-or-neglect-known-or-suspected':
+            self.expect(f'{self.ASK} -open-incident', self.ACCIDENT, f'wait 400; facts {sign}')
+        for moves in 'wait 1', 'referral-received; strategy-discussion; tick make-safe; wait 30':
+            result = play(self.ASKED, moves).record.evaluate()
+            item = next(item for item in result.checklist if item.id.startswith(self.ASK))
+            self.assertEqual((item.state, item.urgency), ('due', 'next'))
+            self.assertNotEqual(result.summary.steps[0].checklist_id, item.id)
+
+    def test_a_link_opens_an_incident(self):
+        self.expect(f'open-incident -{self.ASK}', self.ASKED, 'facts child-seriously-harmed')
+
+    def test_it_asks_once(self):
+        self.expect(f'-open-incident -{self.ASK}', self.ASKED, f'tick {self.ASK}; wait 7; facts non-accidental-injury')
+
+    def test_other_histories_ask_nothing(self):
+        self.expect(f'open-incident -{self.ASK}', self.ACCIDENT, 'wait 100; facts abuse')
+        self.expect(f'-{self.ASK}', self.ACCIDENT, 'wait 100; facts abuse; tick open-incident; wait 300; facts abuse')
+        self.expect(f'open-incident -{self.ASK}', self.ACCIDENT, 'wait 400; facts abuse child-seriously-harmed')
+        self.expect(f'-{self.ASK}', self.ACCIDENT, 'wait 400; facts neglect')
+        self.expect(f'-{self.ASK}', f'{COUNCIL} child-seriously-harmed; notification-sent; {self.WORK}', 'wait 400; facts abuse')
+        self.expect(f'-{self.ASK}', f'{COUNCIL} significant-welfare-concern; {self.WORK}', 'wait 400; facts abuse')
+
+
 if __name__ == '__main__':
     unittest.main()

@@ -77,7 +77,7 @@ class Summaries(unittest.TestCase):
             self.assertRegex(summary.headline, '^Check today that other children.*Send the rapid review.*26 Nov 2026')
         history = make('incident', 'authority-aware', HARMED, ('immediate-action-done', {'action': 'other-children'}),
                        'notification-sent', 'review-undertaken', 'no-review-decided', 'review-closed')
-        self.assertRegex(history.result.summary.headline, '^Send the rapid review.*26 Nov 2026')
+        self.assertRegex(history.result.summary.headline, '^Send the rapid review.*27 Nov 2026')
 
     def test_a_dispute_that_went_elsewhere_says_who_to_ask(self):
         history = make('dispute', ('raised', {'kind': 'conference-decision'}), 'escalated')
