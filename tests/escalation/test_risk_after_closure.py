@@ -24,7 +24,8 @@ class Closure(unittest.TestCase):
     def test_the_latest_closure_decides_how_urgently_to_ask(self):
         for *steps, urgency in [('withdrawn', 'today'), ('escalated', 'withdrawn outcome=Dropped', 'today'),
                                 ('resolved decision=upheld', 'today'), ('resolved', 'next'),
-                                ('resolved', 'reopened', 'withdrawn', 'today')]:
+                                ('resolved', 'reopened', 'withdrawn', 'today'),
+                                ('resolved', 'escalated to=model-senior-managers', 'next')]:
             result = evaluate(*steps)
             self.assertEqual((result.status, find(result).state, find(result).urgency), ('open', 'due', urgency), steps)
 
