@@ -24,10 +24,10 @@ safeguard_cli_today (void)
 SafeguardMoment
 safeguard_cli_this_minute (void)
 {
-  SafeguardMoment now = safeguard_moment_from_instant (g_get_real_time () / G_TIME_SPAN_MINUTE
-                                                       * G_TIME_SPAN_MINUTE);
+  g_autofree char *text = safeguard_cli_now ();
+  SafeguardMoment now;
 
-  return safeguard_day_number_check (now.day, NULL) ? now : SAFEGUARD_MOMENT_NONE;
+  return safeguard_moment_parse (text, NULL, &now, NULL) ? now : SAFEGUARD_MOMENT_NONE;
 }
 
 SafeguardDayNumber
