@@ -154,6 +154,8 @@ G_BEGIN_DECLS
  * @SAFEGUARD_ERROR_STOPPED: whoever watched the reading of files wanted no more of it
  * @SAFEGUARD_ERROR_SAVE_CONFLICT: saving a record would lose or undo something in the file.
  *   Since: 1.9
+ * @SAFEGUARD_ERROR_OTHER_SOURCE: a fed record was changed by hand, or a typed record was given a
+ *   feed. Since: 1.15
  *
  * Everything that the library may complain of. The value's nick is the stable
  * code that messages, the command line and the JSON door show
@@ -286,6 +288,7 @@ typedef enum
   SAFEGUARD_ERROR_UNFIT_RULING = 523,
   SAFEGUARD_ERROR_STOPPED = 524,
   SAFEGUARD_ERROR_SAVE_CONFLICT = 525,
+  SAFEGUARD_ERROR_OTHER_SOURCE = 526,
 } SafeguardError;
 
 #define SAFEGUARD_TYPE_ERROR (safeguard_error_get_type ())

@@ -12,10 +12,18 @@ gboolean safeguard_stored_get_string (const SafeguardNode *map,
                                       gboolean is_required,
                                       const char **out,
                                       GError **error);
-/* @is_converted is FALSE for an event of a stored record. An error names the event. */
+/* Where an event that is being loaded comes from. */
+typedef enum
+{
+  SAFEGUARD_FROM_TYPED_RECORD,
+  SAFEGUARD_FROM_FED_RECORD,
+  SAFEGUARD_FROM_SIMPLE_FILE,
+} SafeguardEventOrigin;
+
+/* An error names the event. */
 gboolean safeguard_area_record_store_node (SafeguardAreaRecord *self,
                                            const SafeguardNode *event,
-                                           gboolean is_converted,
+                                           SafeguardEventOrigin origin,
                                            GError **error);
 /* Whether @event came from a simple file or a subject handle. Saving does not keep this. */
 gboolean safeguard_event_is_converted (SafeguardEvent *event);

@@ -4,11 +4,13 @@
 
 #include <string.h>
 
+#include "safeguard-feed-log-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-area-transfer-private.h"
 #include "safeguard-whole-number-private.h"
 
 #define MAX_ID_BYTES 200
+#define MIN_LOG_ROOM 200000
 
 /**
  * SafeguardAreaRecord:
@@ -84,9 +86,7 @@ safeguard_area_record_finalize (GObject *object)
 {
   SafeguardAreaRecord *self = SAFEGUARD_AREA_RECORD (object);
 
-  if (self->state != NULL)
-    self->kind->free_state (self->state);
-  g_clear_pointer (&self->history, safeguard_history_free);
+  safeguard_area_record_forget (self);
   g_clear_pointer (&self->extras, safeguard_document_unref);
   g_clear_pointer (&self->earlier.extras, safeguard_document_unref);
   g_strfreev (self->overlays);
@@ -219,15 +219,48 @@ safeguard_area_record_set_earlier (SafeguardAreaRecord *self,
   self->earlier.extras = extras != NULL ? safeguard_document_ref (extras) : NULL;
 }
 
+void
+safeguard_area_record_forget (SafeguardAreaRecord *self)
+{
+  if (self->state != NULL)
+    self->kind->free_state (g_steal_pointer (&self->state));
+  g_clear_pointer (&self->history, safeguard_history_free);
+  g_clear_pointer (&self->rows, g_ptr_array_unref);
+  self->n_applied = 0;
+}
+
+void
+safeguard_area_record_replace_events (SafeguardAreaRecord *self, const GPtrArray *events)
+{
+  SafeguardRecord *record = SAFEGUARD_RECORD (self);
+
+  safeguard_area_record_forget (self);
+  g_clear_pointer (&record->ids, g_hash_table_unref);
+  g_ptr_array_set_size (record->events, 0);
+  for (guint i = 0; i < events->len; i++)
+    safeguard_record_store (record, events->pdata[i]);
+}
+
+const GPtrArray *
+safeguard_area_record_peek_entries (SafeguardAreaRecord *self)
+{
+  GPtrArray *stored = SAFEGUARD_RECORD (self)->events;
+
+  if (self->rows == NULL && safeguard_events_are_fed (stored))
+    self->rows = safeguard_feed_log_read (stored, safeguard_area_get_now (self->area).instant);
+
+  return self->rows != NULL ? self->rows : stored;
+}
+
 SafeguardHistory *
 safeguard_area_record_peek_history (SafeguardAreaRecord *self)
 {
-  const GPtrArray *stored = SAFEGUARD_RECORD (self)->events;
+  const GPtrArray *entries = safeguard_area_record_peek_entries (self);
 
   if (self->history == NULL)
     self->history = safeguard_history_new ();
-  while (self->n_applied < stored->len)
-    safeguard_history_apply (self->history, stored->pdata[self->n_applied++]);
+  while (self->n_applied < entries->len)
+    safeguard_history_apply (self->history, entries->pdata[self->n_applied++]);
 
   return self->history;
 }
@@ -237,7 +270,8 @@ safeguard_area_record_make_event_id (SafeguardAreaRecord *self)
 {
   for (guint number = SAFEGUARD_RECORD (self)->events->len + 1;; number++)
     {
-      char id[1 + SAFEGUARD_WHOLE_NUMBER_SIZE] = "e";
+      char id[1 + SAFEGUARD_WHOLE_NUMBER_SIZE]
+          = {safeguard_area_record_is_fed (self) ? SAFEGUARD_FEED_ID_PREFIX : 'e'};
 
       safeguard_whole_number_write (id + 1, number);
       if (!safeguard_record_has_id (SAFEGUARD_RECORD (self), id))
@@ -245,13 +279,21 @@ safeguard_area_record_make_event_id (SafeguardAreaRecord *self)
     }
 }
 
+guint
+safeguard_kind_get_max_stored (const SafeguardKind *kind, gboolean is_fed)
+{
+  return is_fed ? MAX (kind->max_events, MIN_LOG_ROOM) : kind->max_events;
+}
+
 gboolean
 safeguard_area_record_check_room (SafeguardAreaRecord *self, GError **error)
 {
-  return SAFEGUARD_RECORD (self)->events->len < self->kind->max_events
+  guint max = safeguard_kind_get_max_stored (self->kind, safeguard_area_record_is_fed (self));
+
+  return SAFEGUARD_RECORD (self)->events->len < max
          || safeguard_field_error (error, SAFEGUARD_ERROR_TOO_LARGE, NULL, NULL,
                                    "a record of the kind '%s' can have at most %u events",
-                                   self->kind->name, self->kind->max_events);
+                                   self->kind->name, max);
 }
 
 void

@@ -10,6 +10,7 @@
 #include "safeguard-error-danger-private.h"
 #include "safeguard-event-draft-private.h"
 #include "safeguard-event-fields-private.h"
+#include "safeguard-feed-log-private.h"
 #include "safeguard-record-overlays-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-variant-fields-private.h"
@@ -277,6 +278,13 @@ check_request (SafeguardArea *area,
     if (safeguard_node_get (fields, *name) != NULL)
       return safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_UNKNOWN_KEY, *name,
                                                 "Leave it out.", "the transfer sets this field");
+  /* The copy has no source, so nobody could correct the row there. */
+  if (g_ptr_array_find_with_equal_func ((GPtrArray *)safeguard_area_record_peek_entries (record),
+                                        SAFEGUARD_EVENT_ROW_REJECTED,
+                                        (GEqualFunc)safeguard_event_is_of_type, NULL))
+    return safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_OTHER_SOURCE, NULL,
+                                              "Correct the row at its source, and sync again.",
+                                              "the record has a rejected row, which would be lost");
 
   return safeguard_area_record_check_room (record, error);
 }
@@ -303,22 +311,23 @@ safeguard_area_transfer_node (SafeguardArea *self,
                               .history = safeguard_area_record_peek_history (record)};
   SafeguardEventChange change = {.fields = safeguard_document_get_root (all), .now = context.at};
   g_autoptr (SafeguardFields) table = safeguard_transfer_describe ();
-  g_autofree char *id = safeguard_area_record_make_event_id (record);
+  g_autoptr (SafeguardAreaRecord) moved
+      = safeguard_area_record_new (self, record->kind, record->id);
+
+  safeguard_record_take_events (SAFEGUARD_RECORD (moved), SAFEGUARD_RECORD (record));
+  safeguard_area_record_make_plain (moved);
+
+  g_autofree char *id = safeguard_area_record_make_event_id (moved);
   g_autoptr (SafeguardEvent) event
       = safeguard_event_draft (NULL, &context, table, &change, NULL, id, error);
 
   if (event == NULL || !check_date (&context, event, NULL, error))
     return NULL;
-
-  SafeguardAreaRecord *moved = safeguard_area_record_new (self, record->kind, record->id);
-
   moved->extras = record->extras != NULL ? safeguard_document_ref (record->extras) : NULL;
   safeguard_record_overlays_add (moved, NULL);
-  for (guint i = 0; i < SAFEGUARD_RECORD (record)->events->len; i++)
-    safeguard_record_store (SAFEGUARD_RECORD (moved), SAFEGUARD_RECORD (record)->events->pdata[i]);
   safeguard_record_store (SAFEGUARD_RECORD (moved), event);
 
-  return moved;
+  return g_steal_pointer (&moved);
 }
 
 /**

@@ -9,6 +9,15 @@
 
 /* Whether @event is an erasure or a marker. */
 gboolean safeguard_event_is_erasure (SafeguardEvent *event);
+/* The id of the event that @erasure names, or NULL for a marker. */
+const char *safeguard_erasure_get_target (SafeguardEvent *erasure);
+/* Whether @erasure removed only some fields, and whether @name is one of them. */
+gboolean safeguard_erasure_has_fields (SafeguardEvent *erasure);
+gboolean safeguard_erasure_has_field (SafeguardEvent *erasure, const char *name);
+/* Writes the member that takes the place of the erased field @value, in the event @id. */
+void safeguard_erasure_write_placeholder (const SafeguardNode *value,
+                                          const char *id,
+                                          SafeguardJson *json);
 
 /* Hold the record's lock for these functions. */
 

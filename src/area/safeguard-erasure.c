@@ -12,6 +12,7 @@
 #include "safeguard-event-draft-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-null-members-private.h"
+#include "safeguard-feed-log-private.h"
 #include "safeguard-replaced-version-private.h"
 #include "safeguard-understood-forget-private.h"
 #include "safeguard-pack-fields-private.h"
@@ -41,7 +42,7 @@ typedef struct
   const SafeguardNode *only; /* the names of the fields to erase, or NULL for the whole event */
   SafeguardEvent *source;    /* the event that is being rewritten */
   /* With ONLY_REPLACED, the version that stays and the fields of its type. Otherwise NULL. */
-  SafeguardEvent *current;
+  SafeguardEvent *current, *last_version; /* as the history has it, and as it is stored */
   const SafeguardFields *fields;
 } Erasing;
 
@@ -58,10 +59,17 @@ safeguard_event_is_erasure (SafeguardEvent *event)
          && (get_text (event, ERASES) != NULL || get_text (event, ERASURE) != NULL);
 }
 
+const char *
+safeguard_erasure_get_target (SafeguardEvent *erasure)
+{
+  return get_text (erasure, ERASES);
+}
+
 gboolean
 safeguard_erasure_check_room (SafeguardAreaRecord *record, GError **error)
 {
-  return SAFEGUARD_RECORD (record)->events->len / 2 < record->kind->max_events
+  return SAFEGUARD_RECORD (record)->events->len / 2
+             < safeguard_kind_get_max_stored (record->kind, safeguard_area_record_is_fed (record))
          || safeguard_area_record_check_room (record, error);
 }
 
@@ -90,12 +98,25 @@ get_original (const Erasing *self, SafeguardEvent *event)
   return g_hash_table_lookup (self->originals, safeguard_event_get_id (event));
 }
 
+/* The last version of the target. */
+static SafeguardEvent *
+find_last_version (const Erasing *self)
+{
+  const GPtrArray *stored = SAFEGUARD_RECORD (self->record)->events;
+  guint i = stored->len - 1;
+
+  while (get_original (self, stored->pdata[i]) != self->target)
+    i--;
+
+  return stored->pdata[i];
+}
+
 /* Returns NULL if @event was retracted. */
 static SafeguardEvent *
 find_current (const Erasing *self, SafeguardEvent *event)
 {
   return safeguard_history_find (safeguard_area_record_peek_history (self->record),
-                                 safeguard_event_get_id (event));
+                                 safeguard_event_get_id (get_original (self, event)));
 }
 
 static gboolean
@@ -153,25 +174,50 @@ is_same_field (const char *one, const char *other)
 }
 
 static gboolean
-is_chosen (const Erasing *self, const char *name)
+is_listed (const SafeguardNode *only, const char *name)
 {
-  SAFEGUARD_NODE_FOREACH (item, self->only)
-    if (is_same_field (item->text, name))
+  SAFEGUARD_NODE_FOREACH (item, only)
+    if (item->text != NULL && is_same_field (item->text, name))
       return TRUE;
 
-  return g_str_equal (name, SAFEGUARD_FIELD_REASON);
+  return FALSE;
+}
+
+static gboolean
+is_chosen (const Erasing *self, const char *name)
+{
+  return is_listed (self->only, name) || g_str_equal (name, SAFEGUARD_FIELD_REASON);
+}
+
+gboolean
+safeguard_erasure_has_fields (SafeguardEvent *erasure)
+{
+  return safeguard_event_peek_field (erasure, ONLY) != NULL;
+}
+
+gboolean
+safeguard_erasure_has_field (SafeguardEvent *erasure, const char *name)
+{
+  return is_listed (safeguard_event_peek_field (erasure, ONLY), name);
 }
 
 /* A list keeps its length, so that each agency in it still has its own due date. The id keeps
  * them apart from the agencies of other events. */
-static void
-write_placeholders (const SafeguardNode *list, const char *id, SafeguardJson *json)
+void
+safeguard_erasure_write_placeholder (const SafeguardNode *value,
+                                     const char *id,
+                                     SafeguardJson *json)
 {
   guint count = 0;
 
-  safeguard_json_set_name (json, list->key);
+  safeguard_json_set_name (json, value->key);
+  if (value->kind != SAFEGUARD_NODE_LIST)
+    {
+      safeguard_json_put_text (json, PLACEHOLDER);
+      return;
+    }
   safeguard_json_begin_array (json);
-  SAFEGUARD_NODE_FOREACH (item, list)
+  SAFEGUARD_NODE_FOREACH (item, value)
     {
       g_autofree char *text = g_strdup_printf (PLACEHOLDER " %u in %s", ++count, id);
 
@@ -197,10 +243,8 @@ write_remainder (Erasing *self, SafeguardJson *json)
 
   safeguard_json_begin_object (json);
   SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (self->source, NULL))
-    if (is_chosen (self, value->key) && value->kind == SAFEGUARD_NODE_LIST)
-      write_placeholders (value, safeguard_event_get_id (self->target), json);
-    else if (is_chosen (self, value->key))
-      safeguard_json_add_text (json, value->key, PLACEHOLDER);
+    if (is_chosen (self, value->key))
+      safeguard_erasure_write_placeholder (value, safeguard_event_get_id (self->target), json);
     else if (self->only != NULL || g_strv_contains (kept, value->key))
       {
         safeguard_json_set_name (json, value->key);
@@ -244,6 +288,24 @@ write_erasure (Erasing *self, SafeguardJson *json)
   safeguard_json_end_object (json);
 }
 
+/* In a log, @copy keeps the place of @event. A digest could confirm a guess at the erased text. */
+static void
+keep_place (const Erasing *self, SafeguardEvent *event, SafeguardEvent *copy, gboolean is_marker)
+{
+  const SafeguardFeedMark *old = safeguard_event_peek_feed_mark (event);
+  SafeguardFeedMark mark = old != NULL && !is_marker ? *old : SAFEGUARD_FEED_MARK_EMPTY;
+
+  if (event != self->last_version)
+    mark.digest = NULL;
+  if (old != NULL && is_marker)
+    {
+      mark.follows = old->follows;
+      mark.live_from = old->live_from;
+      mark.erased_row = safeguard_event_get_id (get_original (self, event));
+    }
+  safeguard_event_set_feed_mark (copy, &mark);
+}
+
 /* The values have already been accepted, so this cannot fail. (transfer full) */
 static SafeguardEvent *
 rewrite (Erasing *self, SafeguardEvent *event, void (*write) (Erasing *, SafeguardJson *))
@@ -268,7 +330,12 @@ rewrite (Erasing *self, SafeguardEvent *event, void (*write) (Erasing *, Safegua
       && g_strcmp0 (parts.by, safeguard_event_get_by (self->current)) != 0)
     parts.by = PLACEHOLDER;
 
-  return safeguard_event_make (&parts, NULL);
+  SafeguardEvent *copy = safeguard_event_make (&parts, NULL);
+
+  if (safeguard_area_record_is_fed (self->record))
+    keep_place (self, event, copy, write == write_marker);
+
+  return copy;
 }
 
 /* Returns NULL if @event does not change. (transfer full) */
@@ -354,7 +421,9 @@ may_be_typed_text (const SafeguardFields *fields, const char *name)
 static gboolean
 check_chosen_fields (const Erasing *self, GError **error)
 {
-  const char *type = safeguard_event_get_event_type (self->target);
+  /* A fed row can change its type. */
+  SafeguardEvent *current = find_current (self, self->target);
+  const char *type = safeguard_event_get_event_type (current != NULL ? current : self->target);
 
   if (self->only == NULL || self->only->first == NULL)
     return safeguard_field_error_with_remedy (
@@ -415,13 +484,8 @@ check_whole (const Erasing *self, GError **error)
 static void
 take_events (SafeguardAreaRecord *record, SafeguardAreaRecord *from)
 {
-  g_clear_pointer (&record->state, record->kind->free_state);
-  g_clear_pointer (&record->history, safeguard_history_free);
-  record->n_applied = 0;
+  safeguard_area_record_replace_events (record, SAFEGUARD_RECORD (from)->events);
   safeguard_understood_forget_all ();
-  g_hash_table_remove_all (SAFEGUARD_RECORD (record)->ids);
-  g_ptr_array_set_size (SAFEGUARD_RECORD (record)->events, 0);
-  safeguard_record_take_events (SAFEGUARD_RECORD (record), SAFEGUARD_RECORD (from));
 }
 
 static gboolean
@@ -441,11 +505,11 @@ erase_replaced (Erasing *self, GError **error)
     return reject_replaced (error, "it cannot be used with 'only'", "Remove one of them.");
   if (self->current == NULL)
     return reject_replaced (error, "the event has no current version", "Erase the whole event.");
-  if (self->current == self->target)
+  if ((self->last_version = find_last_version (self)) == self->target)
     return reject_replaced (error, "the event has not been corrected", "Correct it first.");
 
   g_autoptr (SafeguardFields) fields = safeguard_area_record_get_fields (
-      self->record, safeguard_event_get_event_type (self->target), error);
+      self->record, safeguard_event_get_event_type (self->current), error);
 
   if (fields == NULL)
     return FALSE;

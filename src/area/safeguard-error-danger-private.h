@@ -2,6 +2,7 @@
 #pragma once
 
 #include "safeguard-area-private.h"
+#include "safeguard-vocabulary-private.h"
 
 /* Rejected input must not hide an emergency. If it reports immediate danger, these functions put
  * the advice to call 999 on a line of its own, at the start of the message of @error. The bindings
@@ -26,3 +27,7 @@ safeguard_record_text_has_danger (SafeguardArea *area, const char *text, gboolea
 SafeguardAnswer safeguard_stored_record_has_danger (const SafeguardNode *root,
                                                     SafeguardCatalogue *catalogue,
                                                     SafeguardMoment now);
+/* The names of danger in the packs of @area. (transfer full) */
+SafeguardVocabulary *safeguard_area_collect_danger_words (SafeguardArea *area);
+/* Whether the type or the fields of @row, which may be invalid, report danger. */
+gboolean safeguard_row_has_danger (const SafeguardVocabulary *words, const SafeguardNode *row);

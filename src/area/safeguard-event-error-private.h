@@ -36,3 +36,5 @@ gboolean safeguard_error_blame_field (GError **error, const char *field);
 gboolean safeguard_error_blame_other_event (GError **error, SafeguardEvent *other);
 /* Puts "events[@position]" at the start of the path of @error. Returns FALSE. */
 gboolean safeguard_error_place_event (GError **error, guint position);
+/* The same for another @list. */
+gboolean safeguard_error_place_item (GError **error, const char *list, guint position);

@@ -256,13 +256,19 @@ safeguard_error_blame_other_event (GError **error, SafeguardEvent *other)
 gboolean
 safeguard_error_place_event (GError **error, guint position)
 {
+  return safeguard_error_place_item (error, "events", position);
+}
+
+gboolean
+safeguard_error_place_item (GError **error, const char *list, guint position)
+{
   SafeguardIssue *issue = peek_issue (error);
 
   if (issue == NULL)
     return FALSE;
 
   const char *field = safeguard_issue_get_path (issue);
-  g_autofree char *path = g_strdup_printf ("events[%u]%s%s", position, field != NULL ? "." : "",
+  g_autofree char *path = g_strdup_printf ("%s[%u]%s%s", list, position, field != NULL ? "." : "",
                                            field != NULL ? field : "");
 
   reword (error, path, safeguard_issue_peek_hinted_message (issue));

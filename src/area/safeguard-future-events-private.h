@@ -11,8 +11,8 @@ typedef struct
   SafeguardMoment at;
   gint64 known;
   gboolean is_now;
-  guint n_stored;      /* when it began. Another thread may add more events */
-  gboolean is_untimed; /* nobody gave a time, so @at is that of the last event */
+  const GPtrArray *stored; /* the events that were known when it began, as the rules read them */
+  gboolean is_untimed;     /* nobody gave a time, so @at is that of the last event */
 } SafeguardEvaluation;
 
 /* Applies the rules to the events of @history that had happened by the time of @self. */

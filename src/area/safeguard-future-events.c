@@ -116,19 +116,17 @@ copy_moved (SafeguardEvent *stored, const Move *move)
 static SafeguardHistory *
 make_history (const Search *self)
 {
-  SafeguardAreaRecord *record = self->evaluation.record;
-  SAFEGUARD_HOLD_RECORD (record);
   g_autoptr (GHashTable) moves = index_moves (self);
   SafeguardHistory *history = safeguard_history_new ();
 
-  for (guint i = 0; i < self->evaluation.n_stored; i++)
+  for (guint i = 0; i < self->evaluation.stored->len; i++)
     {
-      SafeguardEvent *stored = SAFEGUARD_RECORD (record)->events->pdata[i];
+      SafeguardEvent *stored = self->evaluation.stored->pdata[i];
       const char *corrects = safeguard_event_peek_particular (stored, SAFEGUARD_FIELD_CORRECTS);
       SafeguardEvent *first
           = corrects != NULL ? safeguard_history_find (history, corrects) : stored;
 
-      if (first == NULL || safeguard_event_peek_recorded (stored) > self->evaluation.known)
+      if (first == NULL)
         continue;
 
       const Move *move = g_hash_table_lookup (moves, safeguard_event_get_id (first));

@@ -101,7 +101,8 @@ offer_item (const SafeguardPlan *plan,
             GPtrArray *offered,
             GPtrArray *steps)
 {
-  if (!safeguard_item_parts_is_open (item) || safeguard_next_steps_find (steps, item->act, NULL)
+  if (!safeguard_item_parts_is_open (item) || item->act == NULL
+      || safeguard_next_steps_find (steps, item->act, NULL)
       || safeguard_steps_find_for_item (own_forms, item) != NULL)
     return;
 

@@ -2,6 +2,7 @@
 /* Tells a partnership's record of the duties that a process or a meeting has done. */
 #include "safeguard-link-private.h"
 
+#include "safeguard-feed-log-private.h"
 #include "safeguard-copy-id-private.h"
 #include "safeguard-document-write-private.h"
 #include "safeguard-history-index-private.h"
@@ -211,6 +212,8 @@ safeguard_partnership_add_held_meetings (SafeguardAreaRecord *record,
                                          const GArray *meetings,
                                          GError **error)
 {
+  safeguard_area_record_make_plain (record);
+
   g_autoptr (SafeguardLinkedRecord) partnership = safeguard_linked_record_new (record);
 
   if (meetings->len == 0 || !follows_any_meetings (partnership))

@@ -10,6 +10,7 @@
 
 #include <string.h>
 
+#include "safeguard-feed-log-private.h"
 #include "safeguard-action-plan-private.h"
 #include "safeguard-area-import-private.h"
 #include "safeguard-erasure-private.h"
@@ -92,8 +93,11 @@ safeguard_linked_record_free (SafeguardLinkedRecord *self)
 static char *
 make_origin (const SafeguardAreaRecord *record, SafeguardEvent *event)
 {
+  /* A row's id is enough, and it must not matter when the row arrived. */
+  gboolean is_row = safeguard_event_peek_feed_mark (event) != NULL
+                    || (safeguard_event_get_row_flags (event) & SAFEGUARD_ROW_FED);
   g_autofree char *stamp = g_strdup_printf ("%s %" G_GINT64_FORMAT, record->kind->name,
-                                            safeguard_event_peek_recorded (event));
+                                            is_row ? 0 : safeguard_event_peek_recorded (event));
   g_autofree char *digest = g_compute_checksum_for_string (G_CHECKSUM_SHA256, stamp, -1);
   g_autofree char *name = g_strconcat (record->id, "~", safeguard_event_get_id (event), NULL);
   g_autofree char *shorter = strlen (name) > MAX_NAME_BYTES

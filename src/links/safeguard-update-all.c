@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "safeguard-feed-log-private.h"
 #include "safeguard-area-partnership-private.h"
 #include "safeguard-error-parts-private.h"
 #include "safeguard-link-private.h"
@@ -159,6 +160,8 @@ identify (SafeguardAreaRecord *record)
 static void
 add_record (Batch *self, SafeguardAreaRecord *record, guint position)
 {
+  safeguard_area_record_make_plain (record);
+
   SafeguardLinkedRecord *linked = safeguard_linked_record_new (record);
   const GPtrArray *events = safeguard_linked_record_get_events (linked);
 

@@ -2,6 +2,7 @@
 /* Updates one record from another. */
 #include "safeguard-update-private.h"
 
+#include "safeguard-feed-log-private.h"
 #include "safeguard-area-partnership-private.h"
 #include "safeguard-camel-case-private.h"
 #include "safeguard-error-danger-private.h"
@@ -213,7 +214,8 @@ update (SafeguardAreaRecord *self,
   SafeguardLink link
       = {target, source, safeguard_area_get_now (self->area), .accepted = accepted, .rows = rows};
 
-  if (check_pair (&link, relation) && read_fields (&link, fields))
+  if (safeguard_area_record_check_typed (self, &link.error) && check_pair (&link, relation)
+      && read_fields (&link, fields))
     events = relation != NULL ? safeguard_link_concerns (&link, g_str_equal (relation, "sibling"))
                               : link_business (&link);
   if (events == NULL || link.error != NULL)

@@ -12,6 +12,10 @@ void safeguard_field_write_value (const SafeguardNode *value, SafeguardJson *jso
 void safeguard_field_write_member (const SafeguardNode *value, SafeguardJson *json);
 /* Reads a date and time, with any fraction of a second. A date means its end. */
 gboolean safeguard_instant_parse (const char *text, gint64 *out, GError **error);
+/* Adds a member that safeguard_instant_parse() reads. */
+void safeguard_json_add_instant (SafeguardJson *json, const char *name, gint64 instant);
+/* The instant of 23:59:59 on @day in London. */
+gint64 safeguard_day_number_get_last_second (SafeguardDayNumber day);
 /* The field of @event, an object as safeguard_event_write() writes it, that caused @error. Returns
  * @event if no field did. */
 const SafeguardNode *safeguard_event_find_cause (const SafeguardNode *event, const GError *error);

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "safeguard-feed-mark-private.h"
+
 #define DIGITS "0123456789"
 
 static gboolean
@@ -102,9 +104,15 @@ safeguard_instant_parse (const char *text, gint64 *out, GError **error)
   return TRUE;
 }
 
+gint64
+safeguard_day_number_get_last_second (SafeguardDayNumber day)
+{
+  return safeguard_day_number_to_instant (day + 1) - G_USEC_PER_SEC;
+}
+
 /* The fraction tells apart an event and a correction that were recorded in the same second. */
-static void
-write_recorded (gint64 instant, SafeguardJson *json)
+void
+safeguard_json_add_instant (SafeguardJson *json, const char *name, gint64 instant)
 {
   /* An instant before 1970 is negative. */
   int fraction = (int)((instant % G_USEC_PER_SEC + G_USEC_PER_SEC) % G_USEC_PER_SEC);
@@ -121,7 +129,7 @@ write_recorded (gint64 instant, SafeguardJson *json)
         exact[i] = (char)('0' + fraction % 10);
       g_strlcpy (exact + zone, whole + point, sizeof exact - zone);
     }
-  safeguard_json_add_text (json, "recorded", has_fraction ? exact : whole);
+  safeguard_json_add_text (json, name, has_fraction ? exact : whole);
 }
 
 /* safeguard_event_new_full() takes any text as a payload. */
@@ -158,7 +166,9 @@ safeguard_event_write (gpointer event, SafeguardJson *json)
   else
     safeguard_json_add_text (json, "payload", safeguard_event_get_payload (event));
   if (safeguard_event_peek_recorded (event) != G_MININT64)
-    write_recorded (safeguard_event_peek_recorded (event), json);
+    safeguard_json_add_instant (json, "recorded", safeguard_event_peek_recorded (event));
+  if (safeguard_event_peek_feed_mark (event) != NULL)
+    safeguard_feed_mark_write (safeguard_event_peek_feed_mark (event), json);
   safeguard_json_end_object (json);
 }
 

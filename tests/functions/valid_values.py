@@ -184,6 +184,8 @@ VALID = {
     'set_extra.value': '{"a": [1]}',
     'relation': 'sibling',
     'update_from.fields': None,
+    'sync.fields': None,
+    'rows_json': lambda w, r: json.dumps([{'id': 'r1', 'type': 'facts', 'at': w.date, 'neglect': True}]),
     'source': lambda w, r: w.area.import_record(
         'concern', json.dumps([{'type': 'facts', 'at': w.date, 'neglect': True}]), 'c-2'),
     'extract': lambda w, r: GLib.Bytes(content('april.csv')),

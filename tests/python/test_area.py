@@ -454,6 +454,10 @@ class ChecklistTest(unittest.TestCase):
         table = ours.update_from(theirs, 'sibling', accept=[theirs.add('neglect')], recorded_by='u-1')
         self.assertEqual((table.rows[0]['outcome'], ours.revision), ('added', 2))
 
+    def test_a_record_is_fed(self):
+        record, rows = LEEDS.create('concern'), [{'id': 'r1', 'type': 'referral-received', 'at': '2026-12-01'}]
+        self.assertEqual(record.sync(json.dumps(rows), None).rows[0]['outcome'], 'added')
+
     def test_the_year_and_the_report_take_records(self):
         record = make_incident('2026-06-01')
         self.assertIn('r-1', LEEDS.year([record]).answer('2026-12-22'))

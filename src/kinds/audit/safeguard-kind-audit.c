@@ -106,7 +106,7 @@ list_agencies (SafeguardResult *result, SafeguardAuditEventType type)
       const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
 
       if (safeguard_item_parts_is_open (item)
-          && g_str_equal (item->act, safeguard_audit_event_types[type]))
+          && g_strcmp0 (item->act, safeguard_audit_event_types[type]) == 0)
         g_ptr_array_add (names, (gpointer)item->subject);
     }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-fund-extract-private.h"
 
+#include "safeguard-feed-log-private.h"
 #include "safeguard-area-import-private.h"
 #include "safeguard-error-danger-private.h"
 #include "safeguard-event-error-private.h"
@@ -117,6 +118,10 @@ static SafeguardFundImport *
 take_all_or_none (SafeguardAreaRecord *self, SafeguardMappedExtract *extract, GError **error)
 {
   SAFEGUARD_HOLD_RECORD (self);
+
+  if (!safeguard_area_record_check_typed (self, error))
+    return NULL;
+
   SafeguardRecord *record = SAFEGUARD_RECORD (self);
   SafeguardMoment now = safeguard_area_get_now (self->area);
   g_autoptr (GDateTime) recorded = safeguard_moment_to_date_time (&now);
