@@ -140,12 +140,22 @@ namespace Safeguard
         /// "sibling". Show every row whose outcome is "to-decide".</summary>
         public RecordUpdate[] UpdateFrom(AreaRecord source, string relation = null, object fields = null)
         {
-            string members = Members.Write("relation", relation, "fields", fields)
-                + ",\"source\":" + Area.Required("source", source).ToJson();
+            return AskForUpdates("update", Members.Write("relation", relation, "fields", fields)
+                + ",\"source\":" + Area.Required("source", source).ToJson());
+        }
 
+        /// <summary>Makes the record equal to all of a source's current rows for it. Show every row whose outcome is
+        /// "rejected" or "to-decide". The fields can have live_from, accept and recorded_by.</summary>
+        public RecordUpdate[] Sync(System.Collections.IEnumerable rows, object fields = null)
+        {
+            return AskForUpdates("sync", Members.Write("rows", Area.Required("rows", rows), "fields", fields));
+        }
+
+        private RecordUpdate[] AskForUpdates(string verb, string members)
+        {
             lock (text)
             {
-                var answer = Door.Read<RecordAnswer>(Area.Ask("update", Area.Now() + members, ToJson()));
+                var answer = Door.Read<RecordAnswer>(Area.Ask(verb, Area.Now() + members, ToJson()));
 
                 Update(answer);
                 return answer.Updates;
@@ -306,6 +316,9 @@ namespace Safeguard
         [DataMember(Name = "event")] public string Event { get; private set; }
         [DataMember(Name = "outcome")] public string Outcome { get; private set; }
         [DataMember(Name = "why")] public string Why { get; private set; }
+
+        /// <summary>For a row that a sync rejected, the message and its remedy.</summary>
+        [DataMember(Name = "problem")] public string Problem { get; private set; }
     }
 
     /// <summary>One step on a record's checklist.</summary>

@@ -43,6 +43,8 @@ MEMBERS: dict[str, Json] = {
     'records': {'items': RECORD, 'description': 'The records, from any areas.'},
     'events': {'type': 'array', 'items': {'$ref': '#/$defs/event'},
                'description': 'Events to add, oldest first. If one is rejected, none is added.'},
+    'rows': {'type': 'array', 'items': {'$ref': '#/$defs/event'},
+             'description': "All of the source's current rows for this record, in any order. Each needs an `id`."},
     'now': {'description': "The current date and time. The default is the server's clock."},
     'at': {'description': 'The date and time of the result. The default is now.'},
     'on': {'description': 'The date of the arrangements. The default is today.'},
@@ -54,7 +56,7 @@ MEMBERS: dict[str, Json] = {
     'type': {'description': 'The type of event, such as `authority-aware`. The route `describe` lists them.'},
     'fields': {'description': "The event's fields. A null is ignored, so use an empty string to remove a field. "
                               'For `load`, your own `x-` members of the record. '
-                              'For `update`, `accept` and `recorded-by`.'},
+                              'For `update`, `accept` and `recorded-by`. For `sync`, those and `live-from`.'},
     'corrects': {'description': 'The id of the event.'},
     'earlier': {'description': 'The text of an earlier result or calendar file, to find what has changed.'},
     'attribute': {'description': 'Return only this part, such as `levels` or `bodies`.'},
@@ -106,6 +108,9 @@ ROUTES = [
           {'record': CONCERN, 'area': 'kent', 'fields': {'at': '2026-12-10'}}),
     Route('/v1/records/update', 'updateRecord', 'Update a record from another', 'record-update',
           {'verb': 'record-update'}, 'record* source* relation fields', REFERRED),
+    Route('/v1/records/sync', 'syncRecord', "Make a record equal to another system's rows", 'record-update',
+          {'verb': 'record-sync'}, 'rows* record area kind id fields',
+          {'area': 'leeds', 'kind': 'concern', 'id': 'c-1', 'rows': REFERRAL, 'fields': {'live-from': '2026-12-01'}}),
     Route('/v1/records/describe', 'describeEvents', 'List the events that a record accepts, with their fields',
           'record-describe', {'verb': 'record-describe'}, 'record* type', {**ONE, 'type': 'notification-sent'}),
     Route('/v1/records/evaluate', 'evaluateRecord', 'Get the summary and checklist', 'brief', BRIEF,

@@ -80,15 +80,23 @@ public final class AreaRecord {
      * {@code relation} is "same-child" or "sibling" for two concerns, and otherwise null. {@code fields} may be null.
      */
     public List<Update> updateFrom(AreaRecord source, String relation, Map<String, ?> fields) {
-        JsonObject request = members("source", JsonParser.parseString(required("source", source).toJson()),
-            "relation", relation, "fields", fields);
+        return askForUpdates("update", members("source", JsonParser.parseString(required("source", source).toJson()),
+            "relation", relation, "fields", fields));
+    }
 
-        synchronized (this) {
-            JsonObject answer = area.ask("update", toJson(), request, members("now", area.now()));
+    /**
+     * Makes the record equal to all of a source's current rows for it. Show every row whose outcome is "rejected" or
+     * "to-decide". {@code fields} may be null, or have "live-from", "accept" and "recorded-by".
+     */
+    public List<Update> sync(List<? extends Map<String, ?>> rows, Map<String, ?> fields) {
+        return askForUpdates("sync", members("rows", required("rows", rows), "fields", fields));
+    }
 
-            update(answer);
-            return Arrays.asList(Area.GSON.fromJson(answer.get("updates"), Update[].class));
-        }
+    private synchronized List<Update> askForUpdates(String verb, JsonObject request) {
+        JsonObject answer = area.ask(verb, toJson(), request, members("now", area.now()));
+
+        update(answer);
+        return Arrays.asList(Area.GSON.fromJson(answer.get("updates"), Update[].class));
     }
 
     /** Says what must be done now. */
@@ -188,10 +196,13 @@ public final class AreaRecord {
         private String event;
         private String outcome;
         private String why;
+        private String problem;
 
+        /** For a row that a sync rejected, the message and its remedy. */
+        public String problem() { return problem; }
         public String sourceEvent() { return sourceEvent; }
         public String event() { return event; }
-        /** "added", "changed", "left" or "to-decide". */
+        /** "added", "changed", "left" or "to-decide". A sync also has "restored", "retracted" and "rejected". */
         public String outcome() { return outcome; }
         public String why() { return why; }
     }

@@ -277,6 +277,13 @@ await test('attributes that are also GObject properties are converted', () => {
     assertEqual(result.summary.steps.find(step => step.checklistId === 'notification-sent').dueDay, '2026-12-30');
 });
 
+await test('a record is fed', () => {
+    const record = leeds.create('concern');
+    const rows = [{id: 'r1', type: 'referral-received', at: '2026-12-01'}];
+    assertEqual(record.sync(rows, {liveFrom: '2026-12-01'}).rows[0].outcome, 'added');
+    assertEqual([record.sync(JSON.stringify(rows)).rows[0].outcome, record.revision], ['left', 2]);
+});
+
 await test('an imported plan is transferred', () => {
     const record = leeds.importRecord('concern', [{type: 'imported', at: '2026-11-02', stage: 'child-protection-plan'}]);
     const moved = Area.open('kent', {now: '2026-12-22T09:00'}).transfer(record, {at: '2026-12-01'});

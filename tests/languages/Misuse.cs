@@ -128,6 +128,12 @@ static class Misuse
         moving.Add("facts", new { record_keeper = "social-worker" });
         Expect("an update", moving.UpdateFrom(sibling, "sibling", new { accept = new[] { "e1" } })[0].SourceEvent, "e1");
         Expect("the revision after an update", moving.Revision, 3);
+        var fed = moving.Area.Create("concern");
+        var row = new { id = 7, type = "child-seen", at = new DateTime(2026, 6, 1), abuse = (string)null };
+
+        Expect("a sync", fed.Sync(new[] { row }, new { live_from = "2026-06-01" })[0].Outcome, "added");
+        Expect("a problem", fed.Sync(new[] { new { id = 7, type = "child-seen" } })[0].Problem != null, true);
+        Refused("other-source", () => fed.Add("neglect"));
         Refused("wrong-type", () => door.Answer(Shares("10.5")));
         Refused("missing-key", () => door.Answer(Shares("null")));
         Expect("2^53 + 1", door.Answer(Shares("9007199254740993")).Contains("9007199254740993"), true);

@@ -132,6 +132,18 @@ final class Misuse {
             moving.add("facts", java.util.Collections.singletonMap("record-keeper", "social-worker"));
             expect("an update", moving.updateFrom(sibling, "sibling", null).get(0).sourceEvent(), "e1");
             expect("the revision after an update", moving.revision(), 2);
+
+            AreaRecord fed = moving.area().create("concern");
+            java.util.Map<String, Object> row = new java.util.HashMap<>();
+
+            row.put("id", 7);
+            row.put("type", "child-seen");
+            row.put("at", java.time.LocalDate.of(2026, 6, 1));
+            row.put("abuse", null);
+            expect("a sync", fed.sync(java.util.Collections.singletonList(row), null).get(0).outcome(), "added");
+            row.put("colour", "red");
+            expect("a problem", fed.sync(java.util.Collections.singletonList(row), null).get(0).problem() != null, true);
+            refused("other-source", () -> fed.add("neglect"));
         }
         refused("wrong-type", () -> door.answer(shares(10.5)));
         refused("missing-key", () -> door.answer(shares(null)));

@@ -32,6 +32,15 @@ test('a record is updated from another', async () => {
   assert.throws(() => ours.updateFrom(theirs), {code: 'wrong-value'});
 });
 
+test('a record is fed', async () => {
+  const record = (await opened).create('concern');
+  const rows = [{id: 7, type: 'child-seen', at: new Date('2026-06-01T00:00:00Z'), abuse: null}, {id: 8n, type: 'child-seen', at: null}];
+  assert.deepEqual(record.sync(rows, {liveFrom: '2026-06-01'}).rows.map(row => row.outcome), ['added', 'rejected']);
+  assert.deepEqual(record.currentEvents.map(event => event.at), ['2026-06-01']);
+  assert.deepEqual(record.sync([], {accept: ['8']}).rows.map(row => row.outcome), ['to-decide', 'retracted']);
+  assert.throws(() => record.add('neglect'), {code: 'other-source'});
+});
+
 test('a result does not change with its record', async () => {
   const record = await incident();
   const result = record.evaluate();

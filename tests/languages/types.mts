@@ -51,6 +51,7 @@ export async function listDue(): Promise<string[]> {
   incident.correct(aware, 'Wrong date entered', {at: '2026-12-21'});
   const result = area.load(JSON.stringify(incident)).evaluate();
   area.importRecord('incident', incident.events);
+  area.create('incident').sync([{id: 1, type: 'authority-aware', at: '2026-12-21'}], {liveFrom: '2026-12-01'});
   area.listDue([incident], {owner: 'police'});
   // @ts-expect-error: a list has one owner
   area.listDue([incident], {owner: ['police']});
