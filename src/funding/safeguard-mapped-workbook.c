@@ -11,20 +11,10 @@
 
 #define MAX_SHEETS_NAMED 20
 
-static gboolean
-is_old_workbook (GBytes *bytes)
-{
-  gsize length;
-  const char *data = g_bytes_get_data (bytes, &length);
-
-  return length >= 4 && memcmp (data, "\xd0\xcf\x11\xe0", 4) == 0
-         && !safeguard_extract_is_encrypted (data, length);
-}
-
 gboolean
 safeguard_fund_mapping_is_workbook (GBytes *bytes)
 {
-  return safeguard_workbook_may_be (bytes) || is_old_workbook (bytes);
+  return safeguard_workbook_may_be (bytes) || safeguard_xls_may_be (bytes);
 }
 
 /* --- one sheet as CSV */
@@ -279,7 +269,7 @@ safeguard_fund_mapping_read_workbook (const SafeguardFundMapping *self,
                                       SafeguardMappedSheet *chosen,
                                       GError **error)
 {
-  gboolean is_old = is_old_workbook (bytes);
+  gboolean is_old = safeguard_xls_may_be (bytes);
   g_autoptr (SafeguardWorkbook) workbook
       = is_old ? NULL : safeguard_workbook_open_formatted (name, bytes, error);
   g_autoptr (GPtrArray) old = is_old ? read_old_workbook (name, bytes, error) : NULL;
