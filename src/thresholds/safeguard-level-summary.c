@@ -7,6 +7,7 @@
 #include "safeguard-clock-findings-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-duty-step-private.h"
+#include "safeguard-level-allegation-private.h"
 #include "safeguard-level-prompts-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-own-steps-private.h"
@@ -485,6 +486,7 @@ set_headline (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
           out, texts->headline != NULL ? texts->headline : safeguard_duty_get_name (self->duty));
       out->brief
           = out->is_past && brief != NULL ? safeguard_summary_shorten (brief) : g_strdup (brief);
+      safeguard_level_ruling_replace_accusing_headline (self, out);
     }
 }
 
@@ -708,6 +710,7 @@ summarise (SafeguardLevelRuling *confirmed, SafeguardSummaryParts *out)
     }
   safeguard_level_ruling_summarise_judgement (confirmed, out);
   safeguard_level_ruling_lead_with_sign (confirmed, out);
+  safeguard_level_ruling_ask_about_allegation (self, out);
   add_level_to_why (confirmed, out);
   safeguard_level_ruling_summarise_level (confirmed, out);
 }
