@@ -59,6 +59,7 @@ OWN_KEYS = {
 }
 # The handle takes less than the record, or takes the same in another way.
 NARROWER_KEYS = {('Concern', 'step-done'): '**`step`**, which must be `separate-from-accused`',
+                 ('Concern', 'case-closed'): '', ('Concern', 'no-further-action'): '',
                  ('Dispute', 'raised'): '`priority`'}
 
 

@@ -204,6 +204,17 @@ names_organisation (const Reading *self, const char *name)
   return is_recognised && !who->is_only_place;
 }
 
+/* Such as "police" or "School". Two of these are never parts of one name. */
+static gboolean
+is_agency_id (const Reading *self, const char *name)
+{
+  const SafeguardActors *actors = safeguard_policy_peek_actors (self->context->policy);
+  g_autofree char *id = g_ascii_strdown (name, -1);
+
+  return lists_organisations (self->field) && actors != NULL
+         && safeguard_actors_find (actors, id, NULL) != NULL;
+}
+
 static char *
 dup_name (const Part *part, gboolean is_last)
 {
@@ -229,7 +240,8 @@ read_spaced_parts (Reading *self, const Part *parts, guint n)
 
       g_ptr_array_add (names, name);
 
-      gboolean is_choice = safeguard_field_has_choice (self->field, name);
+      gboolean is_choice
+          = safeguard_field_has_choice (self->field, name) || is_agency_id (self, name);
 
       are_choices = are_choices && is_choice;
       are_organisations = are_organisations && (is_choice || names_organisation (self, name));

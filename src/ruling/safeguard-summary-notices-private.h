@@ -20,6 +20,9 @@ typedef struct
 /* Adds @notice and removes any others with @id, a static string. Does nothing if @notice is NULL.
  */
 void safeguard_summary_set_notice (SafeguardSummaryParts *self, const char *id, const char *notice);
+/* Gives @id, a static string, to a @notice that has been added. Other notices may share it. */
+void
+safeguard_summary_identify_notice (SafeguardSummaryParts *self, const char *notice, const char *id);
 /* Advice about an entry, which a picture leaves out. Never use it for a warning about a child. */
 void safeguard_summary_add_entry_notice (SafeguardSummaryParts *self, const char *notice);
 /* The same, but takes @notice. */

@@ -15,6 +15,17 @@ free_kind (gpointer kind)
   g_free (kind);
 }
 
+static void
+set_kind (SafeguardSummaryParts *self, guint position, SafeguardNoticeKind kind)
+{
+  kind.caveat = g_strdup (kind.caveat);
+  kind.after_death = g_strdup (kind.after_death);
+  if (self->notice_kinds == NULL)
+    self->notice_kinds = g_hash_table_new_full (NULL, NULL, NULL, free_kind);
+  g_hash_table_insert (self->notice_kinds, self->notices->pdata[position],
+                       g_memdup2 (&kind, sizeof kind));
+}
+
 /* A reader never sees the same sentence twice. To find or replace a notice, give it an id. */
 static void
 add_with_kind (SafeguardSummaryParts *self, const char *notice, SafeguardNoticeKind kind)
@@ -30,14 +41,22 @@ add_with_kind (SafeguardSummaryParts *self, const char *notice, SafeguardNoticeK
     }
   else if (!kind.is_about_safety)
     return;
-  if (!kind.is_about_safety && !kind.is_about_entry && kind.caveat == NULL && kind.id == NULL)
+  if (kind.is_about_safety || kind.is_about_entry || kind.caveat != NULL || kind.id != NULL)
+    set_kind (self, position, kind);
+}
+
+void
+safeguard_summary_identify_notice (SafeguardSummaryParts *self, const char *notice, const char *id)
+{
+  guint position;
+
+  if (!g_ptr_array_find_with_equal_func (self->notices, notice, g_str_equal, &position))
     return;
-  kind.caveat = g_strdup (kind.caveat);
-  kind.after_death = g_strdup (kind.after_death);
-  if (self->notice_kinds == NULL)
-    self->notice_kinds = g_hash_table_new_full (NULL, NULL, NULL, free_kind);
-  g_hash_table_insert (self->notice_kinds, self->notices->pdata[position],
-                       g_memdup2 (&kind, sizeof kind));
+
+  SafeguardNoticeKind kind = *safeguard_summary_peek_notice_kind (self, position);
+
+  kind.id = id;
+  set_kind (self, position, kind);
 }
 
 void

@@ -8,6 +8,7 @@
 const SafeguardNode *safeguard_handle_defaults_get (const char *section);
 
 gboolean safeguard_concern_is_ending (SafeguardEvent *event);
+gboolean safeguard_concern_is_closure (SafeguardEvent *event);
 /* Fails if the ending @event names a step that a handle cannot tick. */
 gboolean safeguard_concern_check_ending (SafeguardEvent *event, GError **error);
 gboolean safeguard_concern_is_hospital_visit (SafeguardEvent *event);

@@ -34,6 +34,12 @@ safeguard_concern_is_ending (SafeguardEvent *event)
 }
 
 gboolean
+safeguard_concern_is_closure (SafeguardEvent *event)
+{
+  return is_listed ("closures", safeguard_event_get_event_type (event));
+}
+
+gboolean
 safeguard_concern_check_ending (SafeguardEvent *event, GError **error)
 {
   if (!safeguard_event_is_of_type (event, STEP_DONE)

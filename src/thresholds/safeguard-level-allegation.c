@@ -7,7 +7,7 @@
 #include "safeguard-summary-step-private.h"
 #include "safeguard-text-private.h"
 
-/* @section may be "if-alleged", or "done-if-alleged". @key may be NULL. */
+/* The wording in record-steps.yaml, or NULL. @key may be NULL. */
 static const char *
 word (SafeguardLevelRuling *advice, const char *section, const char *key)
 {

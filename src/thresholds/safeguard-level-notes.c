@@ -182,14 +182,16 @@ is_raised (SafeguardLevelRuling *self)
 static gboolean
 asks_for_referral (const SafeguardSummaryParts *out)
 {
+  const char *referral = "referral-received";
+
   for (guint i = 0; i < out->steps->len; i++)
     {
       const SafeguardDutyStep *step = SAFEGUARD_SUMMARY_STEP (out->steps->pdata[i])->source.step;
 
       if (step != NULL
-          && (g_strcmp0 (step->done_by, "referral-received") == 0
+          && (g_strcmp0 (step->done_by, referral) == 0
               || (step->ended_by != NULL
-                  && g_strv_contains ((const char *const *)step->ended_by, "referral-received"))))
+                  && g_strv_contains ((const char *const *)step->ended_by, referral))))
         return TRUE;
     }
 

@@ -30,6 +30,11 @@ def count_overdue(record, act='return-received'):
 
 
 class TypedListTest(unittest.TestCase):
+    def test_the_ids_of_two_agencies_are_two_names(self):
+        record = AREA.create('incident')
+        record.add('information-requested', agencies='police, School')
+        self.assertEqual(stored(record, 'agencies'), ['police', 'School'])
+
     def test_a_comma_with_no_space_divides_a_list(self):
         for text, names in (('Oak School,Elm School', ['Oak School', 'Elm School']),
                             ('Oak School,,Elm School, ', ['Oak School', 'Elm School']),

@@ -9,7 +9,7 @@ import re
 import unittest
 
 from gi.repository import GLib
-from test_handles import LEEDS, SIGNS, Safeguard, read_clock, step_dates
+from test_handles import LEEDS, SIGNS, Safeguard, read_clock, recommends_record, step_dates
 
 TAKEN, ENDED, ORDER = 'taken-into-police-protection', 'police-protection-ended', 'emergency-protection-order-made'
 MISSING, BACK = 'went-missing', 'child-found-or-returned'
@@ -111,12 +111,72 @@ class RoundsTest(unittest.TestCase):
         for due in '10 Sep 2026', '1 Oct 2026':
             self.assertEqual(sum(due in notice for notice in result.summary.notices), 1)
 
-    def test_a_second_assessment_has_only_a_notice(self):
-        events = [('referral-received', 0), ('referral-decided', 1), ('assessment-completed', 20),
-                  ('referral-received', 60), ('referral-decided', 61)]
-        result = LEEDS.ask_concern({'neglect': True}, events, 160)
-        self.assertEqual([clock.id for clock in result.clocks if clock.is_overdue()], [])
-        self.assertEqual(sum(notice.endswith('use a record.') for notice in result.summary.notices), 1)
+
+class AssessmentTest(unittest.TestCase):
+    """An assessment has 45 working days from the referral."""
+    FIRST = [('referral-received', 0), ('referral-decided', 1)]
+    SECOND = [('referral-received', 14), ('referral-decided', 15)]
+    CLOSURES = 'case-closed', 'no-further-action'
+
+    def ask(self, events, day):
+        return LEEDS.ask_concern({'significant-welfare-concern': True}, events, day)
+
+    def test_a_second_one_is_the_clock_however_the_first_ended(self):
+        for ending in 'assessment-completed', *self.CLOSURES:
+            for day, state in (20, 'running'), (80, 'overdue'):
+                with self.subTest(ending, day=day):
+                    result = self.ask(self.FIRST + [(ending, 7)] + self.SECOND, day)
+                    self.assertEqual(read_day(result, 'assessment'), ('2026-11-23', state))
+                    self.assertIn('2026-11-23', step_dates(result))
+
+    def test_a_closure_ends_it(self):
+        for closure in self.CLOSURES:
+            for earlier in self.FIRST, self.FIRST + [('assessment-completed', 7)] + self.SECOND:
+                result = self.ask(earlier + [(closure, 16)], 90)
+                self.assertEqual([clock.id for clock in result.clocks if clock.is_overdue()], [])
+                self.assertEqual(step_dates(result) & {'2026-11-09', '2026-11-23'}, set())
+                self.assertEqual(recommends_record(result), [])
+
+    def test_a_second_one_in_time_is_not_late_for_a_first_that_was_closed(self):
+        result = self.ask(self.FIRST + [('case-closed', 7)] + self.SECOND + [('assessment-completed', 70)], 90)
+        self.assertEqual(count(result, 'clock-met-late'), 0)
+        self.assertEqual(read_clock(result, 'assessment')[1], 'not-applicable')
+
+    def test_an_undecided_referral_has_its_assessment_named(self):
+        for fact in 'person-posing-a-risk', 'neglect', 'significant-welfare-concern':
+            for day in 60, 70:
+                result = LEEDS.ask_concern({fact: True}, self.FIRST[:1], day)
+                self.assertIn('2026-11-09', step_dates(result), (fact, day))
+
+    def test_a_closure_ends_nothing_else_and_lowers_nothing(self):
+        rng = random.Random(1)
+        for _ in range(150):
+            facts = dict.fromkeys(rng.sample(SIGNS + ['additional-need', 'disabled'], rng.randint(0, 2)), True)
+            events = [(type, rng.randint(0, 5)) for type in rng.sample(
+                SIGNS + ['referral-received', 'referral-decided', 'strategy-discussion', BACK, TAKEN], 3)]
+            day = rng.choice([6, 30])
+            before, after = (LEEDS.ask_concern(facts, events + closure, day)
+                             for closure in ([], [(rng.choice(self.CLOSURES), 6)]))
+            with self.subTest(facts=facts, events=events, day=day):
+                self.assertGreaterEqual(after.summary.urgency, before.summary.urgency)
+                self.assertGreaterEqual(after.summary.action, before.summary.action)
+                self.assertEqual(*([(clock.id, str(clock.state)) for clock in result.clocks if clock.id != 'assessment']
+                                   for result in (before, after)))
+
+
+class NothingHiddenTest(unittest.TestCase):
+    def test_the_summary_names_each_duty_that_is_overdue_or_due_within_a_week(self):
+        rng, n_clocks = random.Random(1), 0
+        path = ['referral-received', 'referral-decided', 'strategy-discussion', 'section-47-enquiry-completed']
+        for _ in range(150):
+            facts = dict.fromkeys(rng.sample(SIGNS + ['young-carer', 'person-posing-a-risk', 'disabled'], 2), True)
+            events, day = list(zip(path[:rng.randint(1, 4)], range(4))), rng.choice([4, 19, 60, 70])
+            result = LEEDS.ask_concern(facts, events, day)
+            for clock in result.clocks if not result.summary.is_danger() else ():
+                if str(clock.state) in ('running', 'overdue') and clock.due_text[:10] <= LEEDS.date(day + 7):
+                    n_clocks += 1
+                    self.assertIn(clock.due_text[:10], step_dates(result), (clock.id, facts, events, day))
+        self.assertGreater(n_clocks, 50)
 
 
 class EndingsTest(unittest.TestCase):

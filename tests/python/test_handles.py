@@ -215,14 +215,12 @@ class AgreementTest(unittest.TestCase):
         result = place.ask_record('dispute', [('raised', 0, {'by': 'health', **head})] + events[1:], days)
         answers = [as_json(result.dispute),
                    place.ask_file('dispute', {'id': 'd', **head, 'events': place.date_events(events)}, days)]
-        if kind != 'Joint escalation':
-            answers.append(as_json(handle))
+        answers.append(as_json(handle))
         self.assert_same(answers, 'result', 'stage')
         self.assert_same(answers, 'summary', 'danger')
-        self.assertEqual(len(recommends_record(handle)), kind is not None)
-        if kind is None:
-            self.assertLessEqual(open_clocks(as_json(result)['result']['due']), open_clocks(as_json(handle)['clocks']))
-        return {kind} - {None}
+        self.assertEqual(recommends_record(handle), [])
+        self.assertLessEqual(open_clocks(as_json(result)['result']['due']), open_clocks(as_json(handle)['clocks']))
+        return set()
 
     def ask_fund(self, rng, place):
         events = [('received', 1, {'from': partner, 'pence': rng.randint(1, 9) * 100_000}) for partner in PARTNERS]
@@ -263,17 +261,9 @@ class AgreementTest(unittest.TestCase):
         self.assertNotEqual(*results)
         return {'Hospital visits'}
 
-    def ask_typed_list(self):
-        events = [('authority-aware', 0), ('information-requested', 1, {'agencies': 'police,health'})]
-        rules = LEEDS.policy.reviews
-        handle = rules.follow_at(Safeguard.Review(rules, 'r', None, events=LEEDS.date_events(events)), LEEDS.time(2))
-        self.assertEqual(['police,health' in result.to_json()
-                          for result in (handle, LEEDS.ask_record('incident', events, 2))], [True, False])
-        return {'Lists with commas'}
-
     def test_they_differ_only_as_the_manual_says(self):
         places = [Place(*place) for place in PLACES]
-        found = self.ask_unlisted_payer() | self.ask_two_rounds() | self.ask_hospital_visit() | self.ask_typed_list()
+        found = self.ask_unlisted_payer() | self.ask_two_rounds() | self.ask_hospital_visit()
         for ask in self.ask_facts, self.ask_case, self.ask_incident, self.ask_meeting, self.ask_dispute, self.ask_fund:
             for number in range(N_CASES):
                 with self.subTest(ask.__name__, number=number):
@@ -400,6 +390,55 @@ class ConcernTest(unittest.TestCase):
         for _ in range(10_001):
             concern.append(event)
         self.assertEqual(len(recommends_record(rules.assess(concern))), 1)
+
+
+class ReadingTest(unittest.TestCase):
+    """A dispute's or a review's handle reads events as a record does."""
+    RAISED = 'raised', 0, {'by': 'health'}
+    ASKED = [('authority-aware', 0), ('notification-sent', 0)]
+
+    def follow(self, events, days):
+        rules = LEEDS.policy.reviews
+        review = Safeguard.Review(rules, 'r', None, events=LEEDS.date_events(self.ASKED + events))
+        return rules.follow_at(review, LEEDS.time(days))
+
+    def agree(self, day, due, **more):
+        return 'redated', day, {'due': LEEDS.date(due), 'reason': 'Both agreed', **more}
+
+    def test_an_escalation_by_both_sides_on_one_day_is_one_stage(self):
+        once, twice = ([self.RAISED] + [('escalated', day, {'by': 'health'}) for day in days] for days in ([1], [1, 2]))
+        stages = [LEEDS.ask_dispute(events, 3).stage for events in (once, twice)]
+        self.assertNotEqual(*stages)
+        for day, by, stage in (1, 'police', stages[0]), (2, 'police', stages[1]), (1, 'health', stages[1]):
+            self.assertEqual(LEEDS.ask_dispute(once + [('escalated', day, {'by': by})], 3).stage, stage, (day, by))
+
+    def test_an_agreed_date_is_the_due_date(self):
+        for day, state, urgency in (30, 'running', 'by'), (45, 'overdue', 'today'):
+            result = LEEDS.ask_dispute([self.RAISED, self.agree(1, 39)], day)
+            self.assertEqual({clock[1:] for clock in open_clocks(as_json(result)['clocks'])}, {('2026-10-16', state)})
+            self.assertIn('2026-10-16', step_dates(result))
+            self.assertEqual(result.summary.urgency, urgency)
+            self.assertNotIn('Leeds', result.summary.rule)
+
+    def test_a_later_risk_to_a_child_cancels_an_agreed_date(self):
+        result = LEEDS.ask_dispute([self.RAISED, self.agree(1, 39), ('at-risk', 2)], 3)
+        self.assertNotIn('2026-10-16', [clock.due_text for clock in result.clocks])
+        self.assertEqual(sum('no effect' in notice for notice in result.summary.notices), 1)
+
+    def test_no_agreement_moves_the_15_working_days_for_a_rapid_review(self):
+        result = self.follow([self.agree(1, 39, step='rapid-review-sent')], 2)
+        self.assertEqual(read_clock(result, 'rapid-review'), ('2026-09-28', 'running'))
+        self.assertEqual(sum('16 Oct 2026' in notice for notice in result.summary.notices), 1)
+
+    def test_agencies_are_divided_at_commas_unless_they_are_one_name(self):
+        for agencies, n_missing in (('police, school', 1), ('police,school', 1), ('police; school; health', 2),
+                                    (['police', 'Leeds City Council, Housing'], 1)):
+            events = [('information-requested', 0, {'agencies': agencies}),
+                      ('information-received', 2, {'by': 'police'})]
+            handle = self.follow(events, 9)
+            self.assertEqual(len(handle.dup_returns_missing()), n_missing, agencies)
+            file = LEEDS.ask_file('review', {'id': 'r', 'events': LEEDS.date_events(self.ASKED + events)}, 9)
+            self.assertEqual(*(answer['result']['returns_missing'] for answer in (file, as_json(handle))), agencies)
 
 
 class IncidentTest(unittest.TestCase):

@@ -56,7 +56,7 @@ AREA = Area.open('leeds', now='2026-12-15T10:00')
 
 
 def read(text):
-    """Whether the answer says to tell the designated officer, and whether it says to refer by today."""
+    """Whether the answer asks about telling the designated officer, and whether it says to refer by today."""
     record = AREA.create('concern', 'r')
     record.add('note', {'at': '2026-12-15', 'text': text})
     result = record.evaluate()

@@ -6,6 +6,7 @@
 #include "safeguard-actions-private.h"
 #include "safeguard-area-import-private.h"
 #include "safeguard-event-fields-private.h"
+#include "safeguard-listed-agencies-private.h"
 #include "safeguard-next-step-private.h"
 #include "safeguard-plain-notes-private.h"
 #include "safeguard-simple-file-private.h"
@@ -319,6 +320,17 @@ safeguard_acts_find_first (const SafeguardActsFile *file, const char *type)
   return NULL;
 }
 
+static gboolean
+import_event (SafeguardAreaRecord *record, const SafeguardNode *event, GError **error)
+{
+  gboolean is_guess = FALSE;
+  g_autoptr (SafeguardDocument) divided
+      = safeguard_agencies_divide (record, safeguard_node_say (event, "type"), event, &is_guess);
+
+  return safeguard_area_record_import (
+      record, divided != NULL ? safeguard_document_get_root (divided) : event, error);
+}
+
 gboolean
 safeguard_acts_convert (SafeguardAreaRecord *record,
                         const SafeguardActsFile *file,
@@ -340,7 +352,7 @@ safeguard_acts_convert (SafeguardAreaRecord *record,
   SAFEGUARD_NODE_FOREACH (event, events)
     if (event == leading.event && event->kind == SAFEGUARD_NODE_MAP
             ? !safeguard_area_record_import_written (record, write_with_head, &leading, error)
-            : !is_skipped (file, event) && !safeguard_area_record_import (record, event, error))
+            : !is_skipped (file, event) && !import_event (record, event, error))
       return FALSE;
 
   return TRUE;

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Finds the escalations that both sides recorded, so that they count as one. When a challenge goes
  * to the managers, each side informs its own manager, and both may record that. */
-#include "safeguard-dispute-log-private.h"
+#include "safeguard-joint-escalations-private.h"
 
 #include "safeguard-acts-private.h"
 #include "safeguard-event-private.h"
+#include "safeguard-dispute-log-private.h"
 #include "safeguard-proceeding-private.h"
 #include "safeguard-roster-private.h"
 
@@ -69,16 +70,16 @@ is_joint_escalation (const SafeguardProcedure *procedure,
 }
 
 GHashTable *
-safeguard_dispute_find_joint_escalations (SafeguardHistory *history,
-                                          const SafeguardProcedure *procedure)
+safeguard_events_find_joint_escalations (const GPtrArray *events,
+                                         const SafeguardProcedure *procedure)
 {
-  g_autoptr (GPtrArray) events = safeguard_history_sort_events (history);
+  g_autofree guint *order = safeguard_events_order (events);
   GHashTable *joint = g_hash_table_new (NULL, NULL);
   SafeguardEvent *step = NULL;
 
   for (guint i = 0; i < events->len; i++)
     {
-      SafeguardEvent *event = events->pdata[i];
+      SafeguardEvent *event = events->pdata[order[i]];
       const SafeguardActRule *act
           = safeguard_acts_find (procedure, safeguard_event_get_event_type (event));
 

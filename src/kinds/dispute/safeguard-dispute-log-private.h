@@ -115,11 +115,6 @@ char *safeguard_dispute_join_names (const GPtrArray *names);
  * none has a text. (transfer full) */
 char *safeguard_dispute_entries_join (const GArray *entries);
 
-/* The set of escalations that repeat what another side did on the same day. They are not further
- * steps. (transfer full) */
-GHashTable *safeguard_dispute_find_joint_escalations (SafeguardHistory *history,
-                                                      const SafeguardProcedure *procedure);
-
 /* What became of the decision that was challenged. The list ends with a NULL id. */
 typedef struct
 {

@@ -13,6 +13,7 @@
 #include "safeguard-dispute-steps-private.h"
 #include "safeguard-outsiders-private.h"
 #include "safeguard-roster-private.h"
+#include "safeguard-joint-escalations-private.h"
 
 #define UNNAMED_CHALLENGER "the agency that raised it"
 #define UNNAMED_RESPONDENT "the other agency"
@@ -818,8 +819,8 @@ safeguard_dispute_log_new (SafeguardResult *result)
   g_autoptr (GHashTable) levels = g_hash_table_new (NULL, NULL);
   g_autoptr (GHashTable) names = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr (GPtrArray) sides = g_ptr_array_new ();
-  g_autoptr (GHashTable) joint
-      = safeguard_dispute_find_joint_escalations (result->context.history, ruling->procedure);
+  g_autoptr (GHashTable) joint = safeguard_events_find_joint_escalations (
+      safeguard_history_get_events (result->context.history), ruling->procedure);
   g_autoptr (SafeguardOutsiders) outsiders
       = safeguard_outsiders_new (ruling->procedure, &ruling->parties);
   Reader reader = {.log = self,

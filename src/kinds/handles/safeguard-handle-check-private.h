@@ -10,9 +10,12 @@ typedef struct
   SafeguardRuling *own;    /* the result of the subject's rules alone */
   SafeguardResult *result; /* the record's */
   SafeguardRuling *part;   /* the part of it that has the same type as @own */
+  SafeguardResult *closed; /* that of a second record, which has the closures too; or NULL */
 
   /* Set by safeguard_handle_merge_clocks(). */
   GHashTable *event_days;  /* the set of dates on which @input has an event */
+  GPtrArray *items;        /* the checklist, with any assessments from @closed */
+  GPtrArray *open_items;   /* the same for the ranked items */
   GListModel *clocks;      /* those of the answer */
   GPtrArray *missed;       /* the late and expired clocks that are not in @clocks */
   gboolean has_new_clocks; /* they differ from those of @own */
@@ -21,8 +24,13 @@ typedef struct
 
 /* --- safeguard-handle-clocks.c */
 
+/* The result that decides @clock, which may be NULL. */
+SafeguardResult *safeguard_handle_peek_result (const SafeguardHandleCheck *self,
+                                               const SafeguardClock *clock);
 /* The handle keeps its clocks, in their order. The record adds those that it is sure of. */
 void safeguard_handle_merge_clocks (SafeguardHandleCheck *self);
+/* A handle has no checklist, and if @own has no time it gives dates but no states. */
+void safeguard_handle_detach_clock (const SafeguardRuling *own, SafeguardClock *clock);
 /* Makes @ruling use the merged clocks, for its advice too. */
 void safeguard_handle_use_clocks (const SafeguardHandleCheck *self, SafeguardRuling *ruling);
 /* Whether an event started the deadline of @item, and another event could end it. */

@@ -48,18 +48,21 @@ safeguard_concern_facts_start_work (SafeguardConcern *concern)
   return safeguard_patterns_may_match (concern->thresholds, facts);
 }
 
-/* In a record, a hospital visit could end other steps too. So the record gets only the one that
- * treats an overdose, and any whose text it needs to warn about. */
+/* In a record, a hospital visit or a closure could end other steps too. So the record gets only the
+ * visit that treats an overdose, and any event whose text it needs to warn about. */
 static gboolean
-is_needless_visit (SafeguardEvent *event, SafeguardEvent *treatment)
+ends_too_much (SafeguardEvent *event, SafeguardEvent *treatment, gboolean with_closures)
 {
-  return safeguard_concern_is_hospital_visit (event) && event != treatment
-         && !safeguard_event_may_describe_danger (event);
+  gboolean is_needless = safeguard_concern_is_hospital_visit (event)
+                             ? event != treatment
+                             : !with_closures && safeguard_concern_is_closure (event);
+
+  return is_needless && !safeguard_event_may_describe_danger (event);
 }
 
 /* A record has the ids of events, and a handle also accepts their other names. */
 static gboolean
-import_events (SafeguardAreaRecord *record, gpointer input, GError **error)
+import_events (SafeguardAreaRecord *record, gpointer input, gboolean with_closures, GError **error)
 {
   const GPtrArray *events = SAFEGUARD_RECORD (input)->events;
   SafeguardMoment now = safeguard_area_get_now (record->area);
@@ -71,7 +74,8 @@ import_events (SafeguardAreaRecord *record, gpointer input, GError **error)
       const char *type = safeguard_event_get_event_type (events->pdata[i]);
       g_autofree char *id = NULL;
 
-      if (SAFEGUARD_IS_CONCERN (input) && is_needless_visit (events->pdata[i], treatment))
+      if (SAFEGUARD_IS_CONCERN (input)
+          && ends_too_much (events->pdata[i], treatment, with_closures))
         continue;
       if (SAFEGUARD_IS_INCIDENT (input))
         id = safeguard_reviews_understand_event (SAFEGUARD_INCIDENT (input)->reviews, type, NULL);
@@ -93,7 +97,7 @@ safeguard_incident_import (SafeguardAreaRecord *record,
 
   /* The facts have no date, so they are entered last. Otherwise an event could end a danger or a
    * protective step that is still current. */
-  return import_events (record, incident, error)
+  return import_events (record, incident, FALSE, error)
          && safeguard_case_file_import (record, SAFEGUARD_CASE (incident), NULL, start, error);
 }
 
@@ -168,13 +172,14 @@ static gboolean
 import_concern (SafeguardAreaRecord *record,
                 SafeguardConcern *concern,
                 SafeguardMoment now,
+                gboolean with_closures,
                 GError **error)
 {
   const SafeguardFacts *facts = SAFEGUARD_CASE (concern)->facts;
   const char *const *ids = safeguard_vocabulary_get_ids (safeguard_facts_get_vocabulary (facts));
   g_autoptr (SafeguardCase) undated = SAFEGUARD_CASE (safeguard_concern_new (concern->thresholds));
 
-  if (!import_events (record, concern, error))
+  if (!import_events (record, concern, with_closures, error))
     return FALSE;
   safeguard_case_copy_facts (undated, SAFEGUARD_CASE (concern));
   safeguard_readings_share (concern, undated);
@@ -201,13 +206,16 @@ import_concern (SafeguardAreaRecord *record,
 }
 
 SafeguardAreaRecord *
-safeguard_handle_convert (SafeguardArea *area, gpointer input, GError **error)
+safeguard_handle_convert (SafeguardArea *area,
+                          gpointer input,
+                          gboolean with_closures,
+                          GError **error)
 {
   gboolean is_concern = SAFEGUARD_IS_CONCERN (input);
   const SafeguardKind *kind = is_concern ? &safeguard_kind_concern : &safeguard_kind_incident;
   SafeguardMoment now = safeguard_area_get_now (area);
   g_autoptr (SafeguardAreaRecord) record = safeguard_area_record_new (area, kind, kind->name);
-  gboolean ok = is_concern ? import_concern (record, input, now, error)
+  gboolean ok = is_concern ? import_concern (record, input, now, with_closures, error)
                            : safeguard_incident_import (record, input, now.day, error);
 
   return ok ? g_steal_pointer (&record) : NULL;

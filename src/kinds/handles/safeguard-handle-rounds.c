@@ -53,6 +53,8 @@ safeguard_handle_is_replaced (const SafeguardHandleCheck *self, const SafeguardC
   const GPtrArray *events = safeguard_history_get_events (self->result->context.history);
   const SafeguardNode *types = find_rule (clock);
 
+  if (types != NULL && clock->state == SAFEGUARD_CLOCK_STATE_NOT_APPLICABLE)
+    return TRUE;
   for (guint i = 0; types != NULL && i < events->len; i++)
     if (is_later_event (events->pdata[i], clock, types))
       return TRUE;
@@ -98,7 +100,7 @@ typedef struct
 static Rounds
 find_rounds (const SafeguardHandleCheck *self, const SafeguardClock *own)
 {
-  const GPtrArray *items = safeguard_result_peek_plan (self->result)->items;
+  const GPtrArray *items = self->items;
   Rounds found = {.has_later_start = was_met_in_next_round (self, own)};
 
   for (guint i = 0; i < items->len; i++)
@@ -136,14 +138,15 @@ is_only_sign_of_lateness (const SafeguardClock *own)
   return own->state == SAFEGUARD_CLOCK_STATE_NOT_ASKED && own->dates.met.day > own->dates.due.day;
 }
 
-/* Whether one of the handle's endings, such as a declined interview, has ended @item. */
+/* Whether one of the handle's endings, such as a declined interview or a closure, has ended @item.
+ */
 static gboolean
-was_declined (const SafeguardHandleCheck *self, const SafeguardItemParts *item)
+was_ended (const SafeguardHandleCheck *self, const SafeguardItemParts *item)
 {
   SafeguardEvent *ending
-      = item != NULL && item->ended_by != NULL
-            ? safeguard_history_find (self->result->context.history, item->ended_by)
-            : NULL;
+      = item != NULL && item->ended_by != NULL ? safeguard_history_find (
+            safeguard_handle_peek_result (self, item->clock)->context.history, item->ended_by)
+                                               : NULL;
 
   return ending != NULL && safeguard_concern_is_ending (ending);
 }
@@ -166,7 +169,7 @@ safeguard_handle_take_latest_rounds (SafeguardHandleCheck *self, GPtrArray *cloc
       /* The handle's own rules would take a later round's interview for this one's. */
       gboolean was_held_after_all = own->dates.met.day != 0 && !rounds.has_later_start;
 
-      if (was_declined (self, rounds.own) && !was_held_after_all)
+      if (was_ended (self, rounds.own) && !was_held_after_all)
         {
           rounds.own->clock->state = SAFEGUARD_CLOCK_STATE_NOT_APPLICABLE;
           g_set_object ((SafeguardClock **)&clocks->pdata[i], rounds.own->clock);
@@ -193,7 +196,7 @@ void
 safeguard_handle_name_undone_rounds (const SafeguardHandleCheck *self,
                                      SafeguardSummaryParts *summary)
 {
-  const GPtrArray *items = safeguard_result_peek_plan (self->result)->items;
+  const GPtrArray *items = self->items;
   guint n_named = 0;
 
   for (guint i = items->len; i-- > 0 && n_named < MAX_UNDONE_NOTICES;)
