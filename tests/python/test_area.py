@@ -290,19 +290,27 @@ class Values(unittest.TestCase):
     def test_a_value_equals_its_id_and_is_still_a_number(self):
         state = Safeguard.ClockState.MET_LATE
         self.assertEqual([state == 'met-late', 'met-late' == state, state != 'met-late', state == 'met',
-                          state != 'met', state == int(state), state != int(state), state in {int(state)}],
+                          state != 'met', state == int(state), state != int(state), state in {'met-late'}],
                          [True, True, False, False, True, True, False, True])
         self.assertEqual(Safeguard.enum_get_id(Safeguard.ClockState, state), 'met-late')
 
     def test_a_date_is_parsed_as_the_end_of_its_day(self):
         self.assertEqual(Safeguard.parse_time('2 July 2026').isoformat(), '2026-07-02T23:59:59.999999+01:00')
 
-    def test_the_truth_of_an_answer_is_kept_and_warns(self):
-        for value, truth in [(Safeguard.Answer.NO, True), (Safeguard.Quorate.NO, True), (Safeguard.Ballot.NO, True),
-                             (Safeguard.VoteOutcome.NOT_CARRIED, True), (Safeguard.RowState.NO, False)]:
-            with self.assertWarns(RuntimeWarning) as caught:
-                self.assertIs(bool(value), truth)
-            self.assertEqual(caught.filename, __file__)
+    def test_an_answer_is_not_a_condition(self):
+        for value in (Safeguard.Answer.NO, Safeguard.Answer.YES, Safeguard.Quorate.NO, Safeguard.Ballot.NO,
+                      Safeguard.VoteOutcome.NOT_CARRIED, Safeguard.RowState.NO):
+            self.assertRaises(TypeError, bool, value)
+
+    def test_every_enumeration_is_found_by_its_id(self):
+        enumerations = [one for one in (getattr(Safeguard, name, None) for name in dir(Safeguard))
+                        if hasattr(getattr(one, '__info__', None), 'get_values')]
+        self.assertIn(Safeguard.ItemState, enumerations)
+        for enumeration in enumerations:
+            for info in enumeration.__info__.get_values():
+                value = enumeration(info.get_value())
+                self.assertEqual([{str(value): 1}[value], {value: 1}[str(value)]], [1, 1])
+        self.assertTrue(any(item.state in {'due', 'overdue'} for item in make_incident().evaluate().checklist))
 
     def test_documents(self):
         meeting = LEEDS.create('meeting', 'm-1')

@@ -88,13 +88,6 @@ class Values(unittest.TestCase):
                          ['Police', '2027-01-05', '', None])
         self.assertIn('2027-01-05', [item.due_text for item in result.checklist])
 
-    def test_only_new_enumerations_hash_as_their_ids(self):
-        self.assertIn(Safeguard.DueState.OVERDUE, {'due', 'overdue'})
-        self.assertIn(Safeguard.DueState.OVERDUE, {Safeguard.DueState.OVERDUE})
-        self.assertNotIn(Safeguard.DueState.DANGER, {'due', 'overdue'})
-        self.assertEqual({2: 'late'}[Safeguard.ItemState.OVERDUE], 'late')
-        self.assertIn(str(Safeguard.ItemState.OVERDUE), {'due', 'overdue'})
-
 
 if __name__ == '__main__':
     unittest.main()
