@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""`import safeguard` and introspection make the same DataFrame of a caseload."""
+"""`import safeguard` and introspection make the same DataFrames."""
+import datetime
 import os
 import pathlib
 import unittest
@@ -43,6 +44,25 @@ class FramesTest(unittest.TestCase):
         self.assertEqual([file['name'] for file in caseload.answer['files']], ['2024', 'Assessments'])
         self.assertEqual([(fault['file'], fault['row']) for fault in caseload.faults], [('2024', 3)])
         pandas.testing.assert_frame_equal(caseload.to_pandas(), Safeguard.Caseload.read(frames, '2023-24').to_pandas())
+
+    def test_a_due_list(self):
+        plain, area = (module.Area.open('kent', now='2026-12-08T10:00') for module in (safeguard, Safeguard))
+        record = area.create('concern', 'C1')
+        record.add('referral-received', at='2026-07-01')
+        record.add('action-agreed', action='A1', what='Visit', owner='police', due='2026-12-10')
+        frame = area.list_due(record).to_pandas()
+        pandas.testing.assert_frame_equal(frame, plain.list_due([record.to_json()]).to_pandas())
+        # 45 working days after 1 July.
+        self.assertEqual(frame.set_index('checklist_id').loc['assessment', ['due', 'days_late']].tolist(),
+                         [pandas.Timestamp(2026, 9, 3), 96])
+
+        own = area.list_due(record, owner='police')
+        self.assertEqual(own.to_pandas()['checklist_id'].tolist(), [row.checklist_id for row in own])
+        self.assertLess(len(own), len(frame))
+        for police in own.to_pandas(), pandas.DataFrame(own):
+            self.assertEqual(police[police['due'].map(pandas.Timestamp) == '2026-12-10']['days_late'].isna().tolist(),
+                             [True])
+        self.assertIn(datetime.date(2026, 12, 10), [dict(row)['due'] for row in own])
 
 
 if __name__ == '__main__':

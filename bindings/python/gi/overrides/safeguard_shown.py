@@ -9,6 +9,8 @@ from typing import Any, Dict, Iterator, List, Tuple
 
 # The columns that come first; the others follow by name.
 FIRST = ('id', 'name', 'record', 'clock', 'holder', 'due', 'state', 'left')
+# In these types, C gives -1 for a number that is missing. It would distort a column's mean.
+WITH_MISSING_NUMBERS = {'DueRow', 'HolderStatistic', 'SeatAttendance', 'StageStatistic'}
 CLOCK = {'name': 'Timescale', 'holder': 'Responsible', 'due': 'Due', 'state': 'Status', 'left': 'Time left'}
 
 
@@ -39,7 +41,8 @@ class Row(abc.ABC):
     def __getitem__(self, name: str) -> Any:
         if name not in self.__attributes__():
             raise KeyError(name)
-        return _cell(getattr(self, name))
+        cell = _cell(getattr(self, name))
+        return None if cell == -1 and getattr(self, '_kind', type(self).__name__) in WITH_MISSING_NUMBERS else cell
 
     def __iter__(self) -> Iterator[str]:
         return iter(self.keys())
