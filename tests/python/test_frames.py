@@ -64,6 +64,15 @@ class FramesTest(unittest.TestCase):
                              [True])
         self.assertIn(datetime.date(2026, 12, 10), [dict(row)['due'] for row in own])
 
+    def test_a_year_has_the_date_of_its_area(self):
+        for now, days_late in (('2026-06-30', []), ('2026-08-03', [3])):
+            area = Safeguard.Area.open('rutland', now=now)
+            meeting = area.create('meeting', 'M-1')
+            meeting.add('opened', at='2026-04-21', body='executive')
+            meeting.add('action-agreed', action='A1', what='Circulate the strategy', owner='police', due='2026-07-31')
+            actions = area.year([meeting]).to_pandas('actions')
+            self.assertEqual((len(actions), actions['days_late'].dropna().tolist()), (1, days_late))
+
 
 if __name__ == '__main__':
     unittest.main()

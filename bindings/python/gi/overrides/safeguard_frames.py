@@ -93,8 +93,14 @@ def year_reader(read: Callable[..., Any], read_bytes: Callable[..., Any]) -> Cal
 
 def year_to_pandas(year: Any, table: str, on: Any = None, area: Optional[str] = None, owner: Optional[str] = None,
                    group: Optional[str] = None) -> Any:
-    """Returns one of `tables` as a DataFrame, as at the end of the date `on`. The default is today in England."""
+    """Returns one of `tables` as a DataFrame, as at the end of the date `on`.
+
+    The default is the area's current date for a year from `area.year()`, and otherwise today in England.
+    """
     from safeguard._request import today
     from safeguard._year import Listing
 
-    return Listing(json.loads(year.table_to_json(table, today() if on is None else on, area, owner, group))).to_pandas()
+    if on is None:
+        # An empty record gives the area's current date, as the library reads it.
+        on = year._area.create('meeting').evaluate().on if hasattr(year, '_area') else today()
+    return Listing(json.loads(year.table_to_json(table, on, area, owner, group))).to_pandas()
