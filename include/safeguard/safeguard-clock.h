@@ -183,4 +183,7 @@ const char *safeguard_clock_get_holder_name (SafeguardClock *self);
 SAFEGUARD_AVAILABLE_IN_1_4
 const char *safeguard_clock_get_checklist_id (SafeguardClock *self);
 
+SAFEGUARD_AVAILABLE_IN_1_15
+gboolean safeguard_clock_is_suggested (SafeguardClock *self);
+
 G_END_DECLS

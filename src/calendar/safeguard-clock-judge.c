@@ -86,6 +86,25 @@ safeguard_clock_suggests (const SafeguardClock *self, SafeguardDayNumber day)
          && safeguard_timescale_rule_get_basis (self->rule) == SAFEGUARD_BASIS_MODEL;
 }
 
+/**
+ * safeguard_clock_is_suggested:
+ * @self: a clock
+ *
+ * Checks whether the date is only suggested or proposed, as by the model arrangements. Such a date
+ * is never overdue, so do not show it as a deadline. In JSON, this is the member `proposed`.
+ *
+ * Returns: %TRUE if the date is only a suggestion
+ *
+ * Since: 1.15
+ */
+gboolean
+safeguard_clock_is_suggested (SafeguardClock *self)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_CLOCK (self), FALSE);
+
+  return self->rule->proposed && !safeguard_reckon_is_planned (self->rule, self->dates.due.day);
+}
+
 /* Not a date that only follows from an assumed start. */
 static gboolean
 has_suggested_date (const SafeguardClock *self)

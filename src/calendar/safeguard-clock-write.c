@@ -154,9 +154,7 @@ write_clock (SafeguardClock *clock,
   safeguard_json_add_boolean (builder, "verified", safeguard_clock_is_verified (clock));
   safeguard_json_add_boolean (builder, "rests_on_rules_alone",
                               safeguard_clock_rests_on_rules_alone (clock));
-  safeguard_json_add_boolean (builder, "proposed",
-                              rule->proposed
-                                  && !safeguard_reckon_is_planned (rule, clock->dates.due.day));
+  safeguard_json_add_boolean (builder, "proposed", safeguard_clock_is_suggested (clock));
   safeguard_basis_write (safeguard_timescale_rule_get_basis (rule), builder);
   write_readings (clock, builder);
   write_overridden (clock, builder);

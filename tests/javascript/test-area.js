@@ -141,6 +141,10 @@ await test('a missing list of fields erases nothing, and only a null date means 
     assertEqual(record.currentEvents.map(event => event.id), ['e2', 'e3']);
 });
 
+await test('a national deadline is not a suggestion', () => {
+    assertEqual(notifyPanel(makeIncident().evaluate()).suggested, false);
+});
+
 await test('a date means its end', () => {
     const record = leeds.create('incident');
     record.add('authority-aware', {at: new Date('2026-06-01T22:30:00Z')});

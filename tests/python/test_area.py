@@ -151,6 +151,15 @@ class Records(unittest.TestCase):
                     record.erase('e2', 'Names a neighbour', {name: empty})
                 self.assertEqual((caught.exception.path, record.revision), (name, 2))
 
+    def test_a_clock_says_whether_it_is_only_suggested(self):
+        incident = Safeguard.Area.open('rutland', now=NOW).create('incident')
+        incident.add('notification-sent')
+        result = incident.evaluate()
+        items = {item.id: item.suggested for item in result.checklist}
+        clocks = {clock.checklist_id: clock.suggested for clock in result.due if clock.due is not None}
+        self.assertEqual(clocks, {id: items[id] for id in clocks})
+        self.assertEqual((clocks['rapid-review-sent'], any(clocks.values())), (False, True))
+
     def test_own_values_come_back_exactly(self):
         for value in (3.0, -0.0, 1e300, 2**63, -10**30, [None], '', {'z': [None, 3.0], 'pence': 1.5}):
             record = LEEDS.create('concern')
