@@ -2,6 +2,7 @@
 #include "safeguard-cli-note-review-private.h"
 
 #include "safeguard-cli-change-private.h"
+#include "safeguard-cli-quote-private.h"
 
 #define REVIEWED "note-reviewed"
 
@@ -23,9 +24,13 @@ safeguard_cli_make_review_command (JsonObject *step)
         g_string_append_printf (answers, " %s=confirmed", (char *)name->data);
     }
 
-  return answers->len > 0 ? g_strdup_printf (
-             "safeguard add FILE " REVIEWED " note=%s%s (or =rejected)", note, answers->str)
-                          : NULL;
+  if (answers->len == 0)
+    return NULL;
+
+  g_autofree char *word = safeguard_cli_quote (note);
+
+  return g_strdup_printf ("safeguard add FILE " REVIEWED " note=%s%s (or =rejected)", word,
+                          answers->str);
 }
 
 static JsonObject *

@@ -296,7 +296,7 @@ tell_what_next (const SafeguardCliAnswers *answers, const char *path)
   const char *area = safeguard_cli_answers_get (answers, "area");
   const char *from = safeguard_cli_answers_get (answers, "from");
   g_autofree char *file
-      = strpbrk (path, " '\"$&;()<>|*?#`") != NULL ? g_shell_quote (path) : g_strdup (path);
+      = strpbrk (path, " '\"$&;()<>|*?#`!~[{\\\t") != NULL ? g_shell_quote (path) : g_strdup (path);
   g_autofree char *check = g_strdup_printf ("  safeguard policy check %s", file);
   g_autofree char *show
       = g_strdup_printf ("  safeguard policy show --packs %s --on %s %s", file, from, area);

@@ -312,6 +312,20 @@ class Changes(RecordTest):
             self.assertEqual(self.events(), [])
             self.assertEqual(b'Marker' in (self.folder / 'r.json').read_bytes(), is_kept)
 
+    def test_bash_reads_a_printed_value_as_it_was_given(self):
+        value = 'A!b "$HOME"!'
+        self.new('incident', shlex.join(['facts', f'child={value}', 'child-seriously-harmed=yes']),
+                 'facts child=B child-died=no')
+        self.text('new', 'concern', 'c.json', '--area', 'rutland')
+        shown = (self.text('show', 'r.json', '--explain', columns=300)
+                 + self.text('add', 'c.json', 'note', f'id={value}', 'text=He is neglected at home', columns=300))
+        words = re.findall(r'add FILE (?:facts child|note-reviewed note)=(".*") \S+=', shown)
+        self.assertEqual(len(words), 2, shown)
+        for word in words:
+            done = subprocess.run(['bash'], input=f'set -o history -H\nprintf %s {word}\n', capture_output=True,
+                                  text=True, check=True, env={**os.environ, 'HISTFILE': os.devnull})
+            self.assertEqual(done.stdout, value)
+
     def test_erasing_names_the_copies_that_it_cannot_reach(self):
         self.new('concern', 'note text=Marker')
         record = self.folder / 'r.json'
