@@ -35,6 +35,16 @@ list_events (JsonObject *answer)
   return g_strv_builder_end (texts);
 }
 
+static gboolean
+replace (SafeguardHeldFile *file, GBytes *content, GError **error)
+{
+  if (!safeguard_held_file_replace (file, content, error))
+    return FALSE;
+  safeguard_cli_note_change_saved ();
+
+  return TRUE;
+}
+
 /* @record is NULL if nothing changed. */
 static gboolean
 write_record (SafeguardHeldFile *file, const char *record, GError **error)
@@ -45,7 +55,7 @@ write_record (SafeguardHeldFile *file, const char *record, GError **error)
   char *text = g_strconcat (record, "\n", NULL);
   g_autoptr (GBytes) bytes = g_bytes_new_take (text, strlen (text));
 
-  return safeguard_held_file_replace (file, bytes, error);
+  return replace (file, bytes, error);
 }
 
 static gboolean
@@ -66,7 +76,7 @@ write_events (SafeguardHeldFile *file, const char *name, JsonObject *answer, GEr
             ? safeguard_fund_append_to_text (name, before, (const char *const *)events, error)
             : NULL;
 
-  return after != NULL && safeguard_held_file_replace (file, after, error);
+  return after != NULL && replace (file, after, error);
 }
 
 /* The file is locked from reading to writing, so that the second of two imports sees the first's
