@@ -464,6 +464,7 @@ answer_by (SafeguardDoor *self,
   read->first_screen = aside->first_screen;
   read->found = aside->found;
   read->due_list = aside->due_list;
+  read->lacks_overlay = aside->lacks_overlay;
   if (asking.good)
     {
       safeguard_request_apply_defaults (read, aside);

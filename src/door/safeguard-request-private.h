@@ -72,6 +72,7 @@ typedef struct
   SafeguardNewest *newest;          /* for comparing with its result; borrowed; or NULL */
   const SafeguardWalkReport *found; /* see SafeguardAside */
   SafeguardDueList **due_list;      /* see SafeguardAside */
+  gboolean *lacks_overlay;          /* see SafeguardAside */
 } SafeguardRequest;
 
 /* Answers one request type by writing a JSON value to @builder. On failure it returns FALSE, and
@@ -271,6 +272,8 @@ typedef struct
   const SafeguardWalkReport *found;
   /* For a diary, this gets the list. May be NULL. (transfer full) */
   SafeguardDueList **due_list;
+  /* Is set to TRUE if a stored record is evaluated without one of its overlays. May be NULL. */
+  gboolean *lacks_overlay;
 } SafeguardAside;
 
 /* The form of an answer: text, or a tree for a caller who would otherwise parse that text. */

@@ -2,6 +2,7 @@
 /* Makes and evaluates the record for a request whose input is a simple file. */
 #include "safeguard-request-record-private.h"
 
+#include "safeguard-record-overlays-private.h"
 #include "safeguard-result-details-private.h"
 
 /* With no time, anything undated happened on the date of the policy. */
@@ -71,6 +72,9 @@ safeguard_request_evaluate (const SafeguardRequest *request,
                             SafeguardMoment at,
                             GError **error)
 {
+  if (request->lacks_overlay != NULL && safeguard_record_overlays_find_missing (record) != NULL)
+    *request->lacks_overlay = TRUE;
+
   return safeguard_request_is_now (request, &at)
              ? safeguard_area_record_evaluate_now (record, at, request->known, error)
              : safeguard_area_record_evaluate_at (record, at, request->known, error);

@@ -326,6 +326,17 @@ class Changes(RecordTest):
                                   text=True, check=True, env={**os.environ, 'HISTFILE': os.devnull})
             self.assertEqual(done.stdout, value)
 
+    def test_an_answer_without_the_records_overlay_fails(self):
+        packs = ('--packs', self.file('ours.yaml', 'safeguard-pack: 1\nid: ours\noverlays: leeds\ntitle: Ours\n'
+                                      'in-force: {from: 2026-01-01}\ntimescales: {assessment: 20 working days}\n'))
+        self.text('new', 'concern', 'r.json', '--area', 'leeds', *packs)
+        self.add('referral-received at=2026-03-02')
+        for line in ('show r.json', 'show r.json --json', 'show r.json --events', 'show r.json --checklist --csv',
+                     'journey r.json', 'document record r.json --output r.html --force'):
+            status, out, err = self.run_command(*line.split())
+            self.assertEqual((status, bool(out), '--packs' in err), (1, True, True), line)
+            self.text(*line.split(), *packs)
+
     def test_erasing_names_the_copies_that_it_cannot_reach(self):
         self.new('concern', 'note text=Marker')
         record = self.folder / 'r.json'
