@@ -73,6 +73,7 @@ typedef struct
   const SafeguardWalkReport *found; /* see SafeguardAside */
   SafeguardDueList **due_list;      /* see SafeguardAside */
   gboolean *lacks_overlay;          /* see SafeguardAside */
+  GHashTable *record_files;         /* see SafeguardAside */
 } SafeguardRequest;
 
 /* Answers one request type by writing a JSON value to @builder. On failure it returns FALSE, and
@@ -274,6 +275,9 @@ typedef struct
   SafeguardDueList **due_list;
   /* Is set to TRUE if a stored record is evaluated without one of its overlays. May be NULL. */
   gboolean *lacks_overlay;
+  /* For a list, this gets each random id and the path of its record, if that has a file to itself.
+   * It must free both strings. May be NULL. */
+  GHashTable *record_files;
 } SafeguardAside;
 
 /* The form of an answer: text, or a tree for a caller who would otherwise parse that text. */

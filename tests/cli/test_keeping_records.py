@@ -337,6 +337,28 @@ class Changes(RecordTest):
             self.assertEqual((status, bool(out), '--packs' in err), (1, True, True), line)
             self.text(*line.split(), *packs)
 
+    def test_only_a_plain_reference_becomes_the_id(self):
+        for kind, name, is_kept in [*(('concern', name, True) for name in ('r1', 'C-17', 'case_204', '2026-014')),
+                                    *(('concern', name, False) for name in ('ada', 'ae-2015', '9434765919', '4-3-15')),
+                                    ('incident', 'ada-example', False), ('dispute', 'ada 2', False),
+                                    ('process', 'r1-ada', False), ('meeting', 'executive-march', True)]:
+            given = self.answer('new', kind, f'{name}.json', '--area', 'leeds')['result']['id']
+            self.assertRegex(given, f'^{name}$' if is_kept else '^[-0-9a-f]{36}$')
+        self.assertEqual(self.answer('new', 'concern', 'x.json', '--area', 'leeds', '--id', 'LCS 7')['result']['id'],
+                         'LCS 7')
+
+    def test_only_the_printed_list_names_the_file(self):
+        record = self.answer('new', 'concern', 'zada.json', '--area', 'leeds')['result']['id']
+        for entry in 'referral-received at=2026-03-02', 'facts immediate-danger=yes', 'child-seen at=2062-03-02':
+            self.text('add', 'zada.json', *entry.split())
+        for words in (['show', '.'], ['show', '.', '--explain'], ['diary', 'zada.json']):
+            shown = self.text(*words, columns=300)
+            self.assertIn(f'zada.json ({record[:8]})', shown)
+            self.assertNotIn(record, shown)
+        for words in (['show', '--csv'], ['show', '--owner', 'police'], ['diary', '--ics']):
+            shared = self.run_command(*words, '.')[1].replace('\r\n ', '')
+            self.assertEqual((record in shared, 'zada' in shared), (True, False), words)
+
     def test_erasing_names_the_copies_that_it_cannot_reach(self):
         self.new('concern', 'note text=Marker')
         record = self.folder / 'r.json'
