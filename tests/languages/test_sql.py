@@ -156,6 +156,27 @@ class PostgresqlTest(unittest.TestCase):
             with self.subTest(query):
                 self.assertRegex(self.psql(script=query)[1], f'ERROR:  {code}: .')
 
+    def test_a_time_keeps_its_zone(self):
+        """Each is 1 July in London. The 15th working day after it is 22 July, and the first is 2 July."""
+        texts = ["'2026-06-30T23:00:00.000+00:00'", "'2026-07-02 05:00+09'", "'2026-06-30 23:30 UTC'",
+                 "'2026-07-01 23:30'", "'01/07/2026'", "'2026-06-30T23:00Z'::varchar"]
+        others = ["timestamptz '2026-06-30 23:00Z'", "timestamp '2026-07-01 23:30'", "date '2026-07-01'"]
+        for zone in ('UTC', 'Asia/Tokyo', 'America/New_York'):
+            found = self.psql(script=f"SET timezone = '{zone}'; SET datestyle = 'ISO, MDY';" + ''.join(
+                [*(f"SELECT safeguard_due('leeds', 'rapid review', {one});" for one in texts + others),
+                 *(f'SELECT safeguard_working_days({one}, 1);' for one in texts)]))
+            self.assertEqual(found, (['2026-07-22'] * len(texts + others) + ['2026-07-02'] * len(texts), ''), zone)
+
+    def test_every_type_of_time_can_be_in_a_generated_column(self):
+        for type in ('text', 'date', 'timestamp', 'timestamptz'):
+            found = self.psql(script=f"""
+                CREATE TEMPORARY TABLE one (notified {type},
+                  due text GENERATED ALWAYS AS (safeguard_due('stockport', 'rapid review', notified)) STORED,
+                  says text GENERATED ALWAYS AS (safeguard_due_notice('stockport', 'rapid review', notified)) STORED);
+                INSERT INTO one VALUES ('2026-07-01 12:00Z');
+                SELECT due, left(says, 9) FROM one;""")
+            self.assertEqual(found, (['2026-07-22|Stockport'], ''), type)
+
     def new_database(self, name, script):
         """Returns the option that connects to it."""
         self.assertEqual(self.psql(script=f'CREATE DATABASE {name}'), ([], ''))
@@ -202,7 +223,8 @@ class PostgresqlTest(unittest.TestCase):
         # A function that is missing from the script's last statement would still have "$user".
         self.assertEqual(self.psql(database, script="""
             SELECT DISTINCT proconfig FROM pg_proc
-              WHERE proname LIKE 'safeguard%' AND proname <> 'safeguard_answer'"""), (['{search_path=casework}'], ''))
+              WHERE proname LIKE 'safeguard%' AND proname NOT IN ('safeguard_answer', 'safeguard_london_time')"""),
+                         (['{search_path=casework}'], ''))
         self.check_backup(database, 'casework')
 
     def test_an_older_copy_in_another_schema(self):
