@@ -94,7 +94,11 @@ class Numbers(RecordTest):
         ids = [item['id'] for item in answer['checklist'] if item['act'] == act and item['state'] in ('due', 'overdue')]
         step = next(step for step in answer['summary']['steps'] if step['checklist_id'] in ids)
         shown = ' '.join(self.text('show', 'r.json').split())
-        return re.search(r'\[(\d+)\] ' + re.escape(step['do']), shown)[1], step['checklist_id']
+        found = re.search(r'\[(\d+)\] ' + re.escape(step['do']), shown)
+        # The headline's own task is not repeated.
+        if found is None and step == answer['summary']['steps'][0]:
+            found = re.search(r' task \[(\d+)\]', shown)
+        return found[1], step['checklist_id']
 
     def test_a_school_records_its_tasks(self):
         self.new('concern', 'facts record-keeper=teacher neglect=yes immediate-danger=no')
