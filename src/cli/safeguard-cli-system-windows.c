@@ -154,29 +154,31 @@ safeguard_cli_measure_terminal (FILE *stream, guint *n_rows)
 
 /* --- typed input. It is read as UTF-16, because the console's code page lacks most characters. */
 
-/* The console keeps each program's lines for the Up key, even after the program ends. This turns
- * that off for this program alone. SetConsoleHistoryInfo() would empty the shell's history too. */
+/* The console needs no settings to be changed. */
 void
 safeguard_cli_prepare_terminal (void)
 {
-  typedef BOOL (WINAPI * SetHistorySize) (DWORD, wchar_t *);
-  /* Not every compiler's headers declare it. */
-  SetHistorySize set_size = (SetHistorySize)(GCallback)GetProcAddress (
-      GetModuleHandleW (L"kernel32.dll"), "SetConsoleNumberOfCommandsW");
+}
+
+void
+safeguard_cli_restore_terminal (void)
+{
+}
+
+/* The console keeps each program's lines for the Up key, even after the program ends.
+ * SetConsoleHistoryInfo() would empty the shell's history too, and Wine ends a program that calls
+ * SetConsoleNumberOfCommandsW(). */
+static void
+empty_history (void)
+{
   g_autofree wchar_t *path = g_new0 (wchar_t, MAX_PATH_LENGTH + 1);
 
-  if (set_size == NULL || GetModuleFileNameW (NULL, path, MAX_PATH_LENGTH) == 0)
+  if (GetModuleFileNameW (NULL, path, MAX_PATH_LENGTH) == 0)
     return;
 
   wchar_t *slash = wcsrchr (path, L'\\');
 
-  set_size (0, slash != NULL ? slash + 1 : path);
-}
-
-/* No other program uses this one's history, so it stays off. */
-void
-safeguard_cli_restore_terminal (void)
-{
+  ExpungeConsoleCommandHistoryW (slash != NULL ? slash + 1 : path);
 }
 
 /* Appends @units as UTF-8, and replaces any half of a surrogate pair. */
@@ -209,6 +211,7 @@ safeguard_cli_take_line (GString *text)
           g_array_append_val (units, part[i]);
       is_whole = part[n - 1] == L'\n';
     }
+  empty_history ();
   if (units->len > 0 && g_array_index (units, wchar_t, 0) != END_OF_INPUT)
     append_utf16 (text, units);
 }
