@@ -2,7 +2,7 @@
 /* eslint-env node, browser */
 // A council's own files, and files that are none.
 import assert from 'node:assert/strict';
-import {readFile} from 'node:fs/promises';
+import {readFile, utimes} from 'node:fs/promises';
 import {fileURLToPath} from 'node:url';
 import {after, before, test} from 'node:test';
 import {resize, start} from './browser.mjs';
@@ -107,4 +107,15 @@ test('a thousand rows on paper, long names and formulas', async () => {
   assert.equal(await page.locator('.sg-list tbody tr:visible').count(), 1000);
   await resize(page, 390, 800);
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), 'the page scrolls sideways');
+});
+
+test('a file that has changed since it was opened is named', async () => {
+  const text = 'Child ID,Referral date\nA-1,02/10/2023\n';
+  const page = await pages.open('#caseload');
+  await page.setInputFiles('#files', await pages.file('changing.csv', text));
+  await page.getByRole('button', {name: 'Save the full workbook'}).waitFor();
+  await utimes(await pages.file('changing.csv', `${text}A-2,03/10/2023\n`), 0, 0);
+  await page.getByRole('button', {name: 'Save the full workbook'}).click();
+  await page.locator('#errors').getByText(/changing\.csv.*has been changed/).waitFor();
+  assert.deepEqual(page.troubles, []);
 });

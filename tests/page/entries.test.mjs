@@ -110,3 +110,10 @@ test('a removed entry keeps both names', async () => {
   await showEntries(page);
   assert.deepEqual(authorsIn(await page.locator('.sg-corrections > li').last().innerText()), ['A', 'B']);
 });
+
+test('a task opens its own file, when two files have one reference', async () => {
+  const page = await openRecords(await pages.open(), [recordOf('concern', 'C-9', [['referral-received', '2026-12-23']]),
+    recordOf('concern', 'C-9', [['became-looked-after', '2026-12-22']])]);
+  await page.getByRole('button', {name: /^Concern C-9.*Visit the child/}).click();
+  assert.deepEqual((await savedRecord(page)).events.map(({type}) => type), ['became-looked-after']);
+});

@@ -8,6 +8,7 @@ import {fileURLToPath} from 'node:url';
 import {after, before, test} from 'node:test';
 import {AXE, answered, chooseArea, resize, saved, start} from './browser.mjs';
 import {PROGRAM} from './program.mjs';
+import {task} from './task.mjs';
 
 const OFFICE = fileURLToPath(new URL('../door/office/', import.meta.url));
 const file = (name, text) => ({name, mimeType: 'text/plain', buffer: Buffer.from(text)});
@@ -155,4 +156,34 @@ test('finance’s totals are typed, corrected and saved', async () => {
   assert.deepEqual((await press(page, 'Save your answers')).text.trim().split('\n'), ['money spent in 2025-26 = 1,200.50',
     'money received in 2025-26 = £5,500', 'money received in 2025-26 without its rows = £5,500']);
   assert.deepEqual(page.troubles, []);
+});
+
+const LEDGER = file('ledger.csv', 'Date,Purpose,Paid in,Paid out\n01/05/2025,Grant,5000,\n02/06/2025,Training,,1200.50\n');
+const savedLines = async page => (await press(page, 'Save your answers')).text.split('\n').filter(Boolean);
+
+async function click(page, name) {
+  await page.getByRole('button', {name}).click();
+  await expand(page);
+}
+
+task('saved answers can be changed and withdrawn, whatever their file is called', () => pages, async ({open, check}) => {
+  const page = await open('#report', {now: new Date('2026-04-14T10:00:00Z')});
+  await page.setInputFiles('#files', [LEDGER, file('Our answers.txt', ['# Kept by the business unit', 'publish Families First = yes',
+    'money received in 2025-26 = £55,000', 'money received in 2025-26 without its rows = £55,000', ''].join('\r\n'))]);
+  await expand(page);
+  await check('report-saved-answers');
+  await click(page, 'Change your answer to: Publish Families First');
+  await click(page, 'Change your answer to: Money received in 2025-26:');
+  assert.deepEqual(await savedLines(page), ['# Kept by the business unit']);
+  assert.equal(await page.getByRole('textbox', {name: 'How much was received'}).inputValue(), '');
+});
+
+test('typed totals and selected answers survive the other buttons', async () => {
+  const page = await opened([LEDGER, file('safeguard-year.txt', 'money received in 2025-26 = £5,500\n')]);
+  await page.getByLabel('Use finance\'s total').check();
+  await click(page, 'Check these totals');
+  await page.getByRole('textbox', {name: 'How much was spent'}).fill('1,200.50');
+  await click(page, 'Use these answers');
+  const {fund} = JSON.parse((await press(page, 'Save the figures for next year')).text);
+  assert.deepEqual([fund.checked, fund.income, fund.spending], [true, 5500, 1200.5]);
 });

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 import {answered, chooseArea, press, saved, start, type} from './browser.mjs';
-import {chooseEvent} from './concern.mjs';
+import {chooseEvent, evaluate, savedRecord} from './concern.mjs';
 import {task} from './task.mjs';
 
 let pages;
@@ -207,4 +207,17 @@ test('the area can be corrected without losing an entry', async () => {
   await chooseArea(page, 'Kent');
   await press(page, 'Use this area');
   assert.deepEqual(await save(), {...first, area: 'kent'});
+});
+
+test('a social worker gets a date for the first visit', async () => {
+  const counts = [];
+  for (const answer of ['yes', 'no']) {
+    const page = await pages.open('#due');
+    await page.getByLabel('Initial child protection conference held').check();
+    await page.check(`[name=q-is-social-worker][value=${answer}]`);
+    await send(page, '21/12/2026');
+    const {checklist} = await evaluate(pages, await savedRecord(page));
+    counts.push(['plan-visit', 'core-group'].map(id => Boolean(checklist.find(item => item.id.startsWith(id)).due)));
+  }
+  assert.deepEqual(counts, [[true, true], [false, true]]);
 });

@@ -376,3 +376,14 @@ test('a budget is copied only if it is plainly the whole year’s', async () => 
     assert.equal((await rows(page, 'read')).some(([name]) => name.startsWith('Budget:')), isCopied, heading + body);
   }
 });
+
+test('clearing the money brought forward removes it', async () => {
+  const page = await pages.open();
+  await openRecord(page, recordOf([{type: 'carried-forward', at: '2026-04-01', year: '2025-26', pence: 500000, source: 'totals-2026-27'},
+    {type: 'received', at: '2026-05-01', from: 'police', pence: 100000}]));
+  await press(page, /contributions/i);
+  await page.getByLabel('Money brought forward').fill('');
+  await press(page, 'Update the contributions');
+  const {events} = JSON.parse((await saved(page, page.getByRole('button', {name: 'Save record'}))).text);
+  assert.deepEqual(events.slice(2).map(({type, corrects}) => [type, corrects]), [['retracted', 'e1']]);
+});

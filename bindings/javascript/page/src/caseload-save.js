@@ -19,6 +19,6 @@ export function laterSaver(label, status, ask, save) {
     const answer = await ask().finally(() => {
       isPreparing = false;
     });
-    status.replaceChildren(answer ? save(answer) : 'The file was not saved. Try again.');
+    status.replaceChildren(answer ? save(answer) : 'The file was not saved.');
   });
 }

@@ -27,6 +27,7 @@ import {addEvent, countTimescale} from './events.js';
 
 const ANOTHER = 'another';
 const SINGLE = 'else';
+const IS_WORKER = 'is-social-worker';
 const NOT_CHOSEN = {value: '', label: 'Select an option'};
 
 /**
@@ -59,6 +60,8 @@ function questionsFor(tools, {starts, timescales}) {
     {id: 'clock', kind: 'list', ask: 'Which timescale do you need?',
       options: [NOT_CHOSEN, ...timescales.map(({id, name}) => ({value: id, label: name})).sort((a, b) => a.label.localeCompare(b.label))]},
     {id: 'when', kind: 'text', ask: 'When?', hint: 'For example, today, 24/12/2026 or yesterday 23:30'},
+    {id: IS_WORKER, kind: 'choice', ask: 'Are you the child’s social worker, or their manager?', inline: true,
+      hint: 'If you are, the answer also gives dates for your visits and other tasks.', options: [{value: 'yes', label: 'Yes'}, {value: 'no', label: 'No'}]},
     areaQuestion(tools),
     ...RECORD_QUESTIONS,
   ];
@@ -82,7 +85,7 @@ export async function firstPage(tools, answers, created) {
     document.activeElement?.dispatchEvent(new Event('change'));
     markOutOfDate(progress, true);
     send().finally(() => markOutOfDate(progress, false)).catch(tools.fail);
-  }}, ...['event', ANOTHER, 'clock', 'when', 'area'].map(id => fields[id].node), more,
+  }}, ...['event', ANOTHER, 'clock', 'when', IS_WORKER, 'area'].map(id => fields[id].node), more,
   element('button', {type: 'submit', class: 'govuk-button'}, 'Show the due dates'), progress);
   const clicked = clicksIn(form);
   /** @type {Record<string, string | null>} */
@@ -96,6 +99,7 @@ export async function firstPage(tools, answers, created) {
   async function show() {
     fields[ANOTHER].node.hidden = answers.event !== ANOTHER;
     fields.clock.node.hidden = answers.event !== SINGLE;
+    fields[IS_WORKER].node.hidden = answers.event === SINGLE;
     const {note} = await readWhen();
     await clicked();
     for (const question of questions.filter(({id}) => id !== 'area'))
@@ -148,7 +152,12 @@ export async function firstPage(tools, answers, created) {
   /** @param {Start} start @param {string} at */
   async function startRecord(start, at) {
     const author = cleanText(String(answers.author ?? ''));
-    const record = await addEvent(await createRecord(tools, 'concern', answers), start, {at, ...author ? {'recorded-by': author} : {}}, tools);
+    /** @type {import('../records/types').Fields} */
+    const entered = {at, ...author ? {'recorded-by': author} : {}};
+    const empty = await createRecord(tools, 'concern', answers);
+    // No other role is recorded, because that person's record would leave out social care's due dates.
+    const kept = answers[IS_WORKER] === 'yes' ? await empty.add('facts', {'record-keeper': 'social-worker', ...entered}) : empty;
+    const record = await addEvent(kept, start, entered, tools);
     // In a record, an event such as a placement counts only after an earlier step. Its timescale can still be counted alone.
     if (!start.usual && (await record.evaluate()).result.due.length === 0)
       await showTimescale(start.timescales[0], at);

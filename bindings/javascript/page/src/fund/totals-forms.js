@@ -249,9 +249,13 @@ export function contributionsForm(view) {
       const corrected = pence + Number(earlier?.pence ?? 0);
       const isUnchanged = Number(fields[BROUGHT_FORWARD]) === brought && !(uncarried && earlier);
       const reason = 'A different total was entered';
-      const carried = !(BROUGHT_FORWARD in fields) || isUnchanged ? before
-        : !earlier ? await bringForward(view, before, year, pence)
-          : await before.correct(earlier.id, reason, {...view.author, pence: corrected});
+      const isCleared = !(BROUGHT_FORWARD in fields) && brought !== null;
+      if (isCleared && (isCheck || Number(earlier?.pence) !== brought))
+        throw problem('This amount comes from other entries, so it cannot be cleared here. Enter an amount, or 0 if there is none', BROUGHT_FORWARD);
+      const carried = isCleared && earlier ? await before.retract(earlier.id, 'The total was cleared', view.author)
+        : !(BROUGHT_FORWARD in fields) || isUnchanged ? before
+          : !earlier ? await bringForward(view, before, year, pence)
+            : await before.correct(earlier.id, reason, {...view.author, pence: corrected});
       const record = await enterTotals(view, carried, CONTRIBUTIONS, year, fields);
       if (record.revision === 0)
         throw problem('Enter at least one amount, or open your spreadsheet');

@@ -1,21 +1,16 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
 // The business unit's open files and answers. The year and report screens share them until the files or the tab are closed.
-import {ending, refusal} from '../files.js';
+import {MB, ending, refusal} from '../files.js';
+import {capitalised} from '../records/step-fields.js';
 
-/** @typedef {{line: string, subject?: string, about: string, choice: string}} Answer `about` and `choice` are for people */
+/** @typedef {{line: string, about: string, choice: string}} Answer `about` and `choice` are for people */
 
 /** The library recognises saved answers by this name. */
 const ANSWERS_FILE = 'safeguard-year.txt';
 // The library checks these itself. An empty one is a section that has not been written yet.
 const DOCUMENTS = ['json', 'txt', 'docx'];
 const SPREADSHEETS = ['xlsx', 'xls', 'xlsm', 'ods', 'csv', 'tsv'];
-
-/**
- * Saved answers have a date in their name, and a browser may add a number.
- * @param {File} file
- */
-export const isAnswersFile = file => /^safeguard-year[-\d ()]*\.txt$/i.test(file.name);
 
 /**
  * Returns a copy of a file, or an error. A browser can no longer read the original once it has changed on disk.
@@ -42,6 +37,32 @@ async function readText(file) {
   return text.includes('\uFFFD') ? new TextDecoder('windows-1252').decode(bytes) : text;
 }
 
+/**
+ * Saved answers have a date in their name, and a browser may add a number. A renamed file is known by its lines.
+ * @param {File} file
+ */
+export async function isAnswersFile(file) {
+  if (/^safeguard-year[-\d ()]*\.txt$/i.test(file.name))
+    return true;
+  const lines = ending(file.name) === 'txt' && file.size <= MB ? (await readText(file)).split('\n').filter(line => !/^\s*(#|format \d|$)/.test(line)) : [];
+  return lines.filter(line => /^[a-z]+ [^\t]+= *\S/.test(line)).length > lines.length / 2;
+}
+
+/**
+ * Divides a line of saved answers at its last equals sign. A comment has no subject.
+ * @param {string} line
+ */
+function splitLine(line) {
+  const [, about = '', choice = ''] = /^\s*([^#\s].*?)\s*=([^=]*)$/.exec(line) ?? [];
+  return {subject: about.toLowerCase().replace(/\s+/g, ' '), about, choice: choice.trim()};
+}
+
+/**
+ * A total and the decision to use it without its rows have the same amount, so they are changed together.
+ * @param {string} line
+ */
+const topicOf = line => splitLine(line).subject.replace(/ without its rows$/, '');
+
 class Office {
   /** @type {File[]} */
   records = [];
@@ -67,7 +88,12 @@ class Office {
    * @type {string[]}
    */
   skipped = [];
-  /** Whether an answer was given after the answers were last saved. */
+  /**
+   * What is selected but not yet used, so that another button does not clear it: each question's line, and each label's.
+   * @type {Map<string, string>}
+   */
+  selected = new Map();
+  /** Whether an answer was given or withdrawn after the answers were last saved. */
   hasNewAnswers = false;
   /** @type {string | null} the area of the partnership, once it has been chosen or used */
   area = null;
@@ -92,7 +118,7 @@ class Office {
       }
       const isReturn = areReturns || ending(file.name) === 'xml' || this.returns.some(one => one.name === file.name);
       this.remove(file.name);
-      if (isAnswersFile(file))
+      if (await isAnswersFile(copy))
         this.savedAnswers.set(file.name, await readText(copy));
       else
         (isReturn ? this.returns : this.records).push(copy);
@@ -109,19 +135,34 @@ class Office {
   }
 
   /**
-   * Adds an answer in place of any earlier line with its subject, including a saved one.
-   * @param {Answer & {subject: string}} answer
+   * Returns the answers that count, whether they were saved or are new. A saved one has only the words of its line.
+   * @returns {Answer[]}
    */
-  replaceAnswer(answer) {
-    const isOther = (/** @type {string} */ line) => line.split('=')[0].trim().toLowerCase() !== answer.subject;
+  allAnswers() {
+    const saved = [...this.savedAnswers.values()].flatMap(text => text.split('\n')).map(line => ({line, ...splitLine(line)}))
+      .filter(({subject}) => subject !== '').map(({line, about, choice}) => ({line, about: `${capitalised(about)}:`, choice}));
+    return [...new Map([...saved, ...this.answers].map(answer => [splitLine(answer.line).subject, answer])).values()];
+  }
+
+  /** @param {string} subject the part of a line before its equals sign */
+  findAnswer(subject) {
+    return this.allAnswers().find(({line}) => splitLine(line).subject === subject.toLowerCase());
+  }
+
+  /**
+   * Removes every answer to the same question as a line, including saved ones.
+   * @param {string} line
+   */
+  withdraw(line) {
+    const isOther = (/** @type {string} */ other) => topicOf(other) !== topicOf(line);
     for (const [name, text] of this.savedAnswers)
       this.savedAnswers.set(name, text.split('\n').filter(isOther).join('\n'));
-    this.answers = [...this.answers.filter(other => isOther(other.line)), answer];
+    this.answers = this.answers.filter(other => isOther(other.line));
     this.hasNewAnswers = true;
   }
 
   hasUnsavedAnswers() {
-    return this.hasNewAnswers && this.answers.length > 0;
+    return this.hasNewAnswers && this.answers.length + this.savedAnswers.size > 0;
   }
 
   close() {

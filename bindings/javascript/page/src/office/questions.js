@@ -15,6 +15,12 @@ const MAX_RADIOS = 7;
 /** @param {Question} question */
 const describe = ({place, asks}) => place ? `${place}: ${asks}` : asks;
 
+/**
+ * Returns the position of the choice that is selected, or -1.
+ * @param {Question} question
+ */
+const positionChosen = question => question.lines.indexOf(office.selected.get(describe(question)) ?? '');
+
 /** @param {Question} question */
 function hintOf({place, samples, headings}) {
   const quote = (/** @type {string[]} */ texts) => texts.map(text => `“${text}”`).join(', ');
@@ -25,16 +31,18 @@ function hintOf({place, samples, headings}) {
 /**
  * @param {Question} question
  * @param {string} id
- * @param {(position: string) => void} changed gets the position of the choice, or an empty string
  */
-function questionField(question, id, changed) {
+function questionField(question, id) {
+  const position = String(positionChosen(question));
+  /** @param {string} chosen the position of the choice, or an empty string */
+  const changed = chosen => office.selected.set(describe(question), chosen === '' ? '' : question.lines[Number(chosen)]);
   const options = question.choices.map((label, position) => ({value: String(position), label: capitalised(label)}));
   const hint = hintOf(question);
   if (options.length <= MAX_RADIOS)
-    return element('div', {class: 'govuk-form-group'}, choice({id, ask: question.asks, hint, options}, undefined, changed, 's'));
+    return element('div', {class: 'govuk-form-group'}, choice({id, ask: question.asks, hint, options}, position, changed, 's'));
   /** @type {HTMLSelectElement} */
   const select = element('select', {class: 'govuk-select', id, 'aria-describedby': `${id}-hint`, change: () => changed(select.value)},
-    ...[{value: '', label: 'Not known'}, ...options].map(({value, label}) => element('option', {value}, label)));
+    ...[{value: '', label: 'Not known'}, ...options].map(({value, label}) => element('option', {value, selected: value === position}, label)));
   return element('div', {class: 'govuk-form-group'}, element('label', {class: 'govuk-label govuk-label--s', for: id}, question.asks),
     element('div', {class: 'govuk-hint', id: `${id}-hint`}, hint), select);
 }
@@ -51,16 +59,17 @@ export function questionsForm(questions, effect, changed) {
   const rank = (/** @type {Question} */ question) => office.skipped.lastIndexOf(describe(question));
   const asked = [...questions].sort((a, b) => rank(a) - rank(b)).slice(0, QUESTIONS_PER_ROUND);
   const later = questions.length - asked.length;
-  const chosen = asked.map(() => '');
   const submit = () => {
+    const chosen = asked.map(positionChosen);
     for (const [index, question] of asked.entries()) {
-      const position = Number(chosen[index]);
-      if (chosen[index] === '')
+      const position = chosen[index];
+      office.selected.delete(describe(question));
+      if (position < 0)
         office.skipped.push(describe(question));
       else
         office.answers.push({line: question.lines[position], about: describe(question), choice: capitalised(question.choices[position])});
     }
-    office.hasNewAnswers ||= chosen.some(Boolean);
+    office.hasNewAnswers ||= chosen.some(position => position >= 0);
     changed();
   };
   return element('section', {class: 'sg-office__questions sg-screen', 'aria-labelledby': 'questions'},
@@ -68,9 +77,7 @@ export function questionsForm(questions, effect, changed) {
       `Answer ${asked.length === 1 ? '1 question' : `${asked.length} questions`} about your files`),
     paragraph(`${effect} Skip any question that you cannot answer.`
       + `${later > 0 ? ` There ${later === 1 ? 'is 1 more question' : `are ${later} more questions`} after these.` : ''}`),
-    ...asked.map((question, index) => questionField(question, `question-${index}`, position => {
-      chosen[index] = position;
-    })),
+    ...asked.map((question, index) => questionField(question, `question-${index}`)),
     button('Use these answers', submit, true));
 }
 
@@ -79,16 +86,18 @@ export function questionsForm(questions, effect, changed) {
  * @param {() => void} changed
  */
 export function givenAnswers(today, changed) {
-  if (office.answers.length === 0)
+  const answers = office.allAnswers();
+  if (answers.length === 0 && !office.hasUnsavedAnswers())
     return null;
-  const rows = office.answers.map(answer => element('li', {}, element('span', {}, `${answer.about} `, element('strong', {}, answer.choice)),
+  const rows = answers.map(answer => element('li', {}, element('span', {}, `${answer.about} `, element('strong', {}, answer.choice)),
     element('button', {type: 'button', class: 'sg-link', 'aria-label': `Change your answer to: ${answer.about}`, click: () => {
-      office.answers = office.answers.filter(other => other !== answer);
+      office.withdraw(answer.line);
       changed();
     }}, 'Change')));
   return element('div', {class: 'sg-note sg-screen'},
     paragraph('Save your answers, and open them with your files next time. You will not be asked again.'),
-    details('Check or change your answers', element('ul', {class: 'govuk-list sg-office__rows'}, ...rows)),
+    details('Check or change your answers', paragraph('Change withdraws an answer, so that you are asked again.'),
+      element('ul', {class: 'govuk-list sg-office__rows'}, ...rows)),
     button('Save your answers', () => {
       saveFile(`safeguard-year-${today}.txt`, office.answersText(), 'text/plain');
       office.hasNewAnswers = false;

@@ -33,11 +33,13 @@ export function missingSections({missing}) {
  * @param {() => void} changed
  */
 function approvals(labels, changed) {
-  const boxes = labels.map((_, index) => element('input', {class: 'govuk-checkboxes__input', id: `label-${index}`, type: 'checkbox'}));
+  const boxes = labels.map(({approve_with: line}, index) => element('input', {class: 'govuk-checkboxes__input', id: `label-${index}`,
+    type: 'checkbox', checked: office.selected.has(line), change: () => office.selected.delete(line) || office.selected.set(line, line)}));
   const approve = () => {
     office.answers.push(...labels.filter((_, index) => boxes[index].checked)
       .map(label => ({line: label.approve_with, about: `Publish “${label.text}”?`, choice: 'Yes'})));
     office.hasNewAnswers ||= boxes.some(box => box.checked);
+    labels.forEach(label => office.selected.delete(label.approve_with));
     changed();
   };
   return details(`Approve ${labels.length === 1 ? '1 label' : `${labels.length} labels`} for publication`,

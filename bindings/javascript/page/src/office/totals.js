@@ -12,17 +12,23 @@ import {subheading} from './parts.js';
  * @param {string} id
  */
 function totalField({subject, asks, difference}, id) {
-  const given = office.answers.find(answer => answer.subject === subject);
+  const given = office.findAnswer(subject);
   // The library asks again for a total that it could not read.
   const problem = difference ? 'This total does not agree with your files. Correct it here, or answer the question about it.'
     : given ? 'Enter an amount in pounds and pence, such as 1,234.50.' : null;
   /** @type {HTMLInputElement} */
   const input = element('input', {class: `govuk-input govuk-input--width-10${problem ? ' govuk-input--error' : ''}`, id, type: 'text',
-    autocomplete: 'off', spellcheck: 'false', value: given?.choice ?? '', 'aria-describedby': problem ? `${id}-error` : null});
-  const node = element('div', {class: `govuk-form-group${problem ? ' govuk-form-group--error' : ''}`},
+    autocomplete: 'off', spellcheck: 'false', value: given?.choice ?? '', 'aria-describedby': problem ? `${id}-error` : null,
+    // The amount is kept at once, so that no other button can lose it.
+    input() {
+      const amount = input.value.replaceAll('=', '').trim();
+      const answer = {line: `${subject} = ${amount}`, about: asks, choice: amount};
+      office.withdraw(answer.line);
+      office.answers.push(...amount === '' ? [] : [answer]);
+    }});
+  return element('div', {class: `govuk-form-group${problem ? ' govuk-form-group--error' : ''}`},
     element('label', {class: 'govuk-label govuk-label--s', for: id}, `${asks} (£)`),
     problem ? element('p', {class: 'govuk-error-message', id: `${id}-error`}, problem) : null, input);
-  return {node, input};
 }
 
 /**
@@ -32,18 +38,9 @@ function totalField({subject, asks, difference}, id) {
 export function totalsForm(totals, changed) {
   if (totals.length === 0)
     return null;
-  const fields = totals.map((total, index) => totalField(total, `total-${index}`));
-  const submit = () => {
-    for (const [index, {subject, asks}] of totals.entries()) {
-      const amount = fields[index].input.value.trim();
-      if (amount !== '')
-        office.replaceAnswer({subject, line: `${subject} = ${amount}`, about: asks, choice: amount});
-    }
-    changed();
-  };
   return element('section', {class: 'sg-office__questions sg-screen', 'aria-labelledby': 'totals'},
     subheading('Check the money against finance’s totals', 'totals'),
     paragraph('Ask finance for its own totals, and do not copy them from this draft. Give them to the penny, after refunds, '
       + 'and without reserves or gifts in kind. Leave a box empty if you do not have that total yet.'),
-    ...fields.map(field => field.node), button('Check these totals', submit));
+    ...totals.map((total, index) => totalField(total, `total-${index}`)), button('Check these totals', changed));
 }

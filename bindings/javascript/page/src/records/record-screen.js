@@ -17,6 +17,7 @@ import {AreaRecord, Rejected} from './area-record.js';
 import {changeArea} from './change-area.js';
 import {describeEvent, eventTitle, historyOf, keepingEntries} from './history.js';
 import {authorField, newRecordForm} from './new-record.js';
+import {withAllNoteNames, withNoteNames} from './note-names.js';
 import {calendarButton, saveRecord} from './parts.js';
 import {MARK_DONE, STEP_DONE, doneLabel, statusLine, withStepNames} from './progress.js';
 import {forgetReference} from './reference.js';
@@ -67,7 +68,8 @@ function formFor(view, type, {schema = view.schemas[type], fixed = {}, values, .
   return {
     title: schema.title,
     confirmation: `Recorded: ${doneLabel(view, type)}`,
-    schema: {...schema, properties: Object.fromEntries(Object.entries(schema.properties).filter(([name]) => !hidden.includes(name)))},
+    schema: {...schema, properties: Object.fromEntries(Object.entries(withNoteNames(view, type, schema).properties)
+      .filter(([name]) => !hidden.includes(name)))},
     values: {at: view.tools.now().slice(0, 10), ...values},
     apply: (record, fields) => record.add(type, {...fields, ...fixed, ...view.author}),
     ...others,
@@ -115,6 +117,8 @@ function show(screen, tools, answers, earlier) {
   let latest = 0;
   let confirmation = '';
   let isFormSent = false;
+  /** @type {((view: RecordView) => Form | null) | undefined} from the form that was just sent */
+  let followUp;
   let wasUnsaved = isUnsaved(answers);
   let edits = Promise.resolve();
   /** @type {string | null} the control whose change is being shown */
@@ -131,6 +135,7 @@ function show(screen, tools, answers, earlier) {
   /** @param {string} title @param {boolean} canStartAgain @param {...(Node | null)} content */
   function turnTo(title, canStartAgain, ...content) {
     shown = firstPage = null;
+    followUp = undefined;
     markOutOfDate(page, false);
     showErrors([]);
     heading.textContent = title;
@@ -203,10 +208,11 @@ function show(screen, tools, answers, earlier) {
       dangerFound: screen.isAboutChild || screen.checksDanger ? found => tools.showDanger(mostCertain([danger, found])) : undefined,
       remedyFor: rejected => screen.remedyFor?.(rejected, view),
       open: next => drafts.get(answers) === current && showForm(view, next, true),
-      done(record, text) {
+      done(record, text, next) {
         if (isFormSent || drafts.get(answers) !== current)
           return;
         isFormSent = true;
+        followUp = next;
         opened.close();
         store(record, isFirst ? '' : text);
         markOutOfDate(page, true);
@@ -262,7 +268,7 @@ function show(screen, tools, answers, earlier) {
         await draw();
       },
     };
-    view.schemas = {...withStepNames(schemas, evaluation), ...screen.schemas?.(view)};
+    view.schemas = withAllNoteNames(view, {...withStepNames(schemas, evaluation), ...screen.schemas?.(view)});
     return view;
   }
 
@@ -424,7 +430,7 @@ function show(screen, tools, answers, earlier) {
     markOutOfDate(page, true);
     try {
       const view = await viewOf(await loadRecord(tools, answers));
-      const form = drafts.get(answers)?.form ?? (view.record.revision === 0 ? await firstForm(view) : null);
+      const form = drafts.get(answers)?.form ?? followUp?.(view) ?? (view.record.revision === 0 ? await firstForm(view) : null);
       const sections = form ? {} : await (screen.sections ?? usualSections)(view);
       if (editedId)
         await clicked();

@@ -39,6 +39,23 @@ function inWords(error, files) {
 }
 
 /**
+ * Returns an error if a file has changed on disk, because a browser can then no longer read it.
+ * @param {File[]} files
+ */
+async function findChanged(files) {
+  for (const file of files) {
+    try {
+      await file.slice(0, 1).arrayBuffer();
+    } catch (error) {
+      if (!(error instanceof DOMException))
+        throw error;
+      return `“${file.name}” has been changed or moved since you opened it. Close your files, and choose them again.`;
+    }
+  }
+  return null;
+}
+
+/**
  * A council's own files, and who is overdue in them.
  * @param {import('../types').Tools} tools
  */
@@ -173,6 +190,9 @@ export function caseload(tools) {
     // Saving from the old result would stop the new one.
     old.inert = true;
     try {
+      const changed = await findChanged(opened);
+      if (changed)
+        return changed;
       const answer = await tools.caseload(opened, {...onDate(date), trend: true}, () => {});
       if (mine !== reading)
         return null;
@@ -196,8 +216,13 @@ export function caseload(tools) {
    * @param {number} mine the reading that was shown when this was asked for
    */
   async function readAgain(options, mine) {
+    const changed = await findChanged(opened);
     if (mine !== reading)
       return null;
+    if (changed) {
+      showErrors([{text: changed}]);
+      return null;
+    }
     try {
       const answer = await tools.caseload(opened, options, () => {});
       if (answer.error)

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
-import {dayInWords} from '../days.js';
 import {element} from '../elements.js';
 import {agenciesOf, isReturn, openRequest, REQUEST} from '../incident/agencies.js';
 import {AWARE, factsSchema, firstForm, openFacts, questionsOf} from '../incident/facts.js';
@@ -33,13 +32,11 @@ const withChoices = (schema, field, choices) => ({...schema, properties: {...sch
 
 /** @param {RecordView} view */
 function schemas(view) {
-  const [done, reviewed] = ['immediate-action-done', 'note-reviewed'];
+  const done = 'immediate-action-done';
   const actions = view.evaluation.checklist.filter(item => item.act === done).map(item => [String(item.subject), item.name]);
-  const notes = view.events.filter(event => event.type === 'note').map(note => [note.id, dayInWords(note.at, 'short')]);
   return {
     facts: factsSchema(view),
     [done]: withChoices(view.schemas[done], 'action', actions),
-    [reviewed]: withChoices(view.schemas[reviewed], 'note', notes),
   };
 }
 

@@ -162,7 +162,8 @@ export function records(tools) {
       .map((/** @type {{record: string, message: string}} */ one) => `${one.record}: ${one.message}`);
     /** @type {import('../records/due-list.js').Link} */
     const linkTask = task => {
-      const row = rows.find(one => isRecord(one, task.area, task.kind, task.record));
+      // Two files can have one reference.
+      const row = rows.find(one => one.listed === listed[task.input ?? -1]);
       return row ? link(row, task.name) : document.createTextNode(task.record);
     };
     return [
