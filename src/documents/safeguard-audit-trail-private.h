@@ -38,10 +38,9 @@ typedef struct
 
 SafeguardAuditTrail *safeguard_audit_trail_new (SafeguardResult *result);
 void safeguard_audit_trail_free (SafeguardAuditTrail *self);
-G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardAuditTrail, safeguard_audit_trail_free)
 
-/* @entry is one of the result's entries. */
+/* @id is that of any version. Returns NULL if nothing has it. */
 const SafeguardEntryVersions *safeguard_audit_trail_find (const SafeguardAuditTrail *self,
-                                                          SafeguardEvent *entry);
+                                                          const char *id);
 /* Whether the type of @entry is itself a report about a child, such as `sexual-abuse`. */
 gboolean safeguard_entry_is_named_after_sign (SafeguardResult *result, SafeguardEvent *entry);

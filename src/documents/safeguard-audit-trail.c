@@ -90,9 +90,9 @@ safeguard_audit_trail_free (SafeguardAuditTrail *self)
 }
 
 const SafeguardEntryVersions *
-safeguard_audit_trail_find (const SafeguardAuditTrail *self, SafeguardEvent *entry)
+safeguard_audit_trail_find (const SafeguardAuditTrail *self, const char *id)
 {
-  return g_hash_table_lookup (self->by_id, safeguard_event_get_id (entry));
+  return g_hash_table_lookup (self->by_id, id);
 }
 
 gboolean

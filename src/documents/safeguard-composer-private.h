@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "safeguard-audit-trail-private.h"
 #include "safeguard-paper-private.h"
 #include "safeguard-result-private.h"
 
@@ -16,7 +17,8 @@ typedef struct
   GHashTable *wording;
   GStringChunk *texts;
   const SafeguardNode *layout;
-  GHashTable *entries; /* the result's entries, by id */
+  GHashTable *entries;        /* the result's entries, by id */
+  SafeguardAuditTrail *trail; /* NULL until it is needed */
 } SafeguardComposer;
 
 /* The agencies or partners that a document can be addressed to. */
@@ -49,6 +51,8 @@ SafeguardPaper *safeguard_compose (const SafeguardDocumentType *type,
                                    SafeguardResult *result,
                                    const char *to,
                                    const char *to_name);
+
+const SafeguardAuditTrail *safeguard_composer_peek_trail (SafeguardComposer *self);
 
 /* --- Strings for the paper. The composer owns them. They can contain prompts, which are not UTF-8,
  * so join them only with safeguard_composer_fill() or functions that work on bytes. */

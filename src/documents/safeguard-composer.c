@@ -68,8 +68,18 @@ safeguard_compose (const SafeguardDocumentType *type,
                                "date", safeguard_composer_date (&self, context->at.day), NULL),
       safeguard_composer_text (&self, "page"), safeguard_composer_text (&self, "page-of"));
   type->compose (&self);
+  g_clear_pointer (&self.trail, safeguard_audit_trail_free);
 
   return self.paper;
+}
+
+const SafeguardAuditTrail *
+safeguard_composer_peek_trail (SafeguardComposer *self)
+{
+  if (self->trail == NULL)
+    self->trail = safeguard_audit_trail_new (self->result);
+
+  return self->trail;
 }
 
 /* --- strings */

@@ -89,6 +89,13 @@ class AuditTrail(unittest.TestCase):
         loaded = Area.open('rutland', now='2026-11-10').load(json.dumps(stored))
         self.assertEqual(list_changes(loaded)[0][0], '[Not recorded]')
 
+    def test_an_entry_names_its_note_in_words(self):
+        record, note = start(text='She said that her stepfather hit her.')
+        record.add('note-reviewed', {'note': note, 'child-told': 'confirmed'})
+        self.assertRegex(list_history(record)[0][2], '^Which note[?] the note of 3 November 2026')
+        record.retract(note, 'Wrong pupil')
+        self.assertRegex(list_history(record)[0][2], '^Which note[?] an entry that was withdrawn')
+
     def test_a_referral_shows_only_current_entries(self):
         record, entry = start(text='Old words')
         record.correct(entry, 'Wrong pupil', text='New words')
