@@ -185,6 +185,7 @@ find_before (SafeguardOutlook *self, gint year)
   g_autofree SafeguardContribution *earlier = safeguard_contributions_new (self->book, year - 1);
   g_autofree gint64 *agreed = find_agreed (self->funding, year);
   g_autoptr (GString) unpromised = g_string_new (NULL), missing = g_string_new (NULL);
+  g_autoptr (GString) assumed = g_string_new (NULL);
   gboolean is_running = self->day < safeguard_financial_year_end (year);
   gint64 *before = g_new0 (gint64, self->funding->contributors->len + 1);
 
@@ -197,7 +198,10 @@ find_before (SafeguardOutlook *self, gint year)
       else if (all[i].promised > 0)
         before[i] = MAX (all[i].promised, all[i].paid);
       else if (agreed != NULL && agreed[i] > 0)
-        before[i] = MAX (agreed[i], all[i].paid);
+        {
+          before[i] = MAX (agreed[i], all[i].paid);
+          doubt = agreed[i] > all[i].paid ? assumed : NULL;
+        }
       else
         {
           before[i] = all[i].paid;
@@ -212,6 +216,7 @@ find_before (SafeguardOutlook *self, gint year)
     }
   self->proposal.before = before;
   self->proposal.total_before = add_up (self->funding, before);
+  report_names (self, "proposal-uses-agreed", assumed, year);
   report_names (self, "proposal-uses-payments", unpromised, year);
   report_names (self, "proposal-omits-partner", missing, year);
 }

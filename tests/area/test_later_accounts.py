@@ -175,6 +175,19 @@ class OtherDocuments(unittest.TestCase):
         self.assertIn('should be notified by 25 November 2026', page)
 
 
+class Sources(unittest.TestCase):
+    def test_a_suggestion_quotes_the_latest_note_that_makes_it(self):
+        record = make('concern', ('note', 2, {'text': 'She said her stepfather hit her.'}),
+                      ('note', 9, {'text': 'He told me that his uncle punched him.'}))
+        quotes = [one.words for one in record.evaluate().suggestions]
+        self.assertTrue(quotes)
+        self.assertNotRegex(' '.join(quotes), 'stepfather|hit her|She said')
+
+    def test_a_closed_dispute_cites_the_process_that_it_followed(self):
+        record = make('dispute', ('raised', 3, RAISED), ('resolved', 4, {}), area='salford')
+        self.assertEqual(record.evaluate().summary.basis, 'model')
+
+
 class Reporters(unittest.TestCase):
     def who(self, event, by, **fields):
         page = read(make('concern', (event, 3, {'by': by, **fields}), area='leeds'), 'referral')

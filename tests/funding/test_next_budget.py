@@ -38,6 +38,19 @@ class Paper(unittest.TestCase):
         self.pledge('police', 15_000)
         self.assertIn('£1,000 more than the budget', self.paper().decode())
 
+    def test_a_figure_that_comes_from_the_rules_says_so(self):
+        overlay = {'safeguard-pack': 1, 'id': 'ours', 'overlays': 'rutland', 'title': 'Our shares',
+                   'in-force': {'from': '2026-01-01'},
+                   'funding': {'shares': {'total': '£240,000', 'police': '£30,000', 'local-authority': 'the rest'}}}
+        with tempfile.NamedTemporaryFile('w', suffix='.yaml') as file:
+            json.dump(overlay, file)
+            file.flush()
+            record = safeguard.Area.open('rutland', now=NOW, packs=[file.name]).create('fund')
+        record.add('pledged', {'from': 'police', 'pence': 1_000_000})
+        record.add('budget-proposed', {'basis-points': 200, 'year': NEXT})
+        [said] = [one.message for one in record.evaluate().findings if one.code == 'proposal-uses-agreed']
+        self.assertRegex(said, 'for: the (council|local authority)[.]')
+
     def test_a_cut_lowers_a_promise_and_a_missing_one_is_empty(self):
         self.pledge('health', 84_000)
         self.fund.add('cut-notified', NOW, 80_000, from_='health', year=NEXT)

@@ -64,6 +64,22 @@ remove_rejected (SafeguardNotes *note, const SafeguardNotes *only_in)
     }
 }
 
+/* Someone who has just written a note is asked about its words, and not an earlier note's. */
+static void
+quote_later_note (SafeguardNotes *combined, const SafeguardNotes *note)
+{
+  for (guint i = 0; i < note->suggestions->len; i++)
+    {
+      const SafeguardSuggestion *later = note->suggestions->pdata[i];
+      SafeguardSuggestion *one = safeguard_notes_find (combined, later->fact);
+
+      if (one == NULL || one->said != later->said)
+        continue;
+      g_free (one->words);
+      one->words = g_strdup (later->words);
+    }
+}
+
 /* The rules apply a rejection to all the notes at once. So the notes are first combined without the
  * rejected suggestions, which are added only if that changes nothing else. (transfer full) */
 SafeguardNotes *
@@ -80,6 +96,7 @@ safeguard_notes_combine (const GPtrArray *notes, const SafeguardFacts *facts)
       if (safeguard_notes_is_rejected (rest, SAFEGUARD_FACT_DANGER))
         rest->traits = (SafeguardNoteTraits){.implicates_family = rest->traits.implicates_family};
       safeguard_stored_note_merge (live, vocabulary, rest, rest);
+      quote_later_note (live, rest);
       if (rest->age >= 0)
         live->age = rest->age;
     }
