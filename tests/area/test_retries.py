@@ -92,7 +92,7 @@ class RetriesTest(unittest.TestCase):
             self.assertEqual(self.find_code(create(EVENTS), events=events), 'duplicate-id')
 
     def test_after_a_correction_retraction_or_erasure(self):
-        for change, code in (({}, 'duplicate-event'), ({'type': 'retracted'}, 'duplicate-event'),
+        for change, code in (({}, 'duplicate-event'), ({'type': 'retracted'}, 'duplicate-id'),
                              ({'type': 'erased'}, 'duplicate-id')):
             members = {**change, 'corrects': 'f-3', 'reason': 'Mistake', 'fields': {'id': 'g'}}
             record = add(create(EVENTS), **members)
@@ -100,6 +100,12 @@ class RetriesTest(unittest.TestCase):
             self.assertEqual(self.find_code(record, **members | {'corrects': 'f-2'}), 'duplicate-id')
             if change != {'type': 'retracted'}:
                 self.assertEqual(self.find_code(record, **members), 'duplicate-event')
+
+    def test_a_retry_is_compared_with_the_corrected_entry(self):
+        record = add(create(EVENTS), corrects='f-1', reason='Mistake', fields={'age': '8'})
+        for age, code in ('7', 'duplicate-id'), ('8', 'duplicate-event'):
+            self.assertEqual(self.find_code(record, **by_itself(EVENTS[0] | {'age': age})), code)
+            self.assertEqual(self.find_code(record, events=[EVENTS[0] | {'age': age}]), code)
 
     def test_other_duplicates_keep_their_code_unless_it_hides_an_event(self):
         opened = {'type': 'opened', 'body': 'executive', 'id': 'f-1'}
