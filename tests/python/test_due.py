@@ -82,6 +82,10 @@ class DueListTest(unittest.TestCase):
         self.assertEqual(caught.exception.code, 'file-unreadable')
         self.assertIn('999', caught.exception.danger)
 
+    def test_no_records_give_an_empty_list(self):
+        due = Safeguard.DueList.read([], NOW)
+        self.assertEqual((due.n_records, len(due.rows), due.incomplete), (0, 0, False))
+
     def test_it_can_be_read_in_another_thread_or_cancelled(self):
         results = []
         Safeguard.DueList.read_async(self.folder, NOW, callback=lambda _, result: results.append(result))
