@@ -12,6 +12,10 @@ char *safeguard_concern_name_entry (SafeguardResult *result, SafeguardEvent *eve
 /* The name that the choice in @field had when it was made, or NULL if @event does not store it. A
  * level's number can mean something else in another council, or under later rules. */
 const char *safeguard_concern_peek_chosen_name (SafeguardEvent *event, const char *field);
+/* The title of @value in the event's own form. (transfer full) (nullable) */
+char *safeguard_concern_name_choice (SafeguardResult *result,
+                                     SafeguardEvent *event,
+                                     const SafeguardNode *value);
 /* What @event decided, as sentences. A referral may be shown to the family, so a choice is left out
  * unless the packs have a sentence for it. (transfer full) (nullable) */
 char *safeguard_concern_say_decisions (SafeguardResult *result,

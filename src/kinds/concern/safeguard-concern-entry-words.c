@@ -106,9 +106,10 @@ safeguard_concern_peek_chosen_name (SafeguardEvent *event, const char *field)
              : NULL;
 }
 
-/* The title of @value in the event's own form. (transfer full) (nullable) */
-static char *
-name_choice (SafeguardResult *result, SafeguardEvent *event, const SafeguardNode *value)
+char *
+safeguard_concern_name_choice (SafeguardResult *result,
+                               SafeguardEvent *event,
+                               const SafeguardNode *value)
 {
   const char *chosen = safeguard_concern_peek_chosen_name (event, value->key);
 
@@ -160,7 +161,7 @@ say_choice (SafeguardResult *result,
                ? safeguard_step_wording_fill (layers, CHOICES, type, key, NULL)
                : NULL;
   if (value->kind == SAFEGUARD_NODE_SCALAR)
-    name = name_choice (result, event, value);
+    name = safeguard_concern_name_choice (result, event, value);
   else if (with_reports && g_str_equal (key, SAFEGUARD_FIELD_COVERS))
     name = name_reports (result, event, value);
 

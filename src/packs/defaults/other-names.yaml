@@ -20,7 +20,11 @@ events:
   serious-case-review: *review-decided
 
 # Other names for a field's choices. A name that is added here must be accepted for ever.
+# One that has nothing under `says` has only one meaning, so it is not kept.
 choices:
+  category:  # The census's codes, and the words in Ofsted's lists.
+    {neg: {is: neglect}, phy: {is: physical-abuse}, sab: {is: sexual-abuse}, emo: {is: emotional-abuse}, mul: {is: multiple},
+     physical: {is: physical-abuse}, sexual: {is: sexual-abuse}, emotional: {is: emotional-abuse}}
   placement-type:
     foster-care:
       is: other
