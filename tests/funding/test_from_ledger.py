@@ -33,8 +33,8 @@ class Totals(unittest.TestCase):
         year, fund = copy(files, area)
         shown = {row['part']: row['pence'] for row in year.table('fund')}
         stored = fund.evaluate().fund
-        self.assertEqual([(shown['All income'], shown['All spending']), (stored.income_total, stored.expenditure_total)],
-                         [(income * 100, spending * 100)] * 2)
+        self.assertEqual((shown['All income'], shown['All spending']), (income * 100, spending * 100))
+        self.assertEqual((stored.income_total, stored.expenditure_total), (income * 100, spending * 100))
         return fund
 
     def test_the_sample_ledgers(self):

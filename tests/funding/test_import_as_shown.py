@@ -264,10 +264,10 @@ class Misread(Import):
 
     def test_a_balance_that_is_taken_as_spending(self):
         for code, details, asks in (('', 'Balance brought forward', True), ('', 'Bal B/F', True), ('', 'B/fwd', True),
-                                     (1000, 'Opening balance', True), (9100, 'Balance brought forward', False),
-                                     ('', 'Memo: balance b/f', False),
-                                     (4300, 'Conference brought forward to May', False),
-                                     (4300, 'Balance of invoice 7', False)):
+                                    (1000, 'Opening balance', True), (9100, 'Balance brought forward', False),
+                                    ('', 'Memo: balance b/f', False),
+                                    (4300, 'Conference brought forward to May', False),
+                                    (4300, 'Balance of invoice 7', False)):
             with self.subTest(details, code=code):
                 self.setUp()
                 row = '01/05/2026', 'J1', code, details, -5_000 if code == 9100 else 5_000

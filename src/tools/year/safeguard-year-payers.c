@@ -9,7 +9,8 @@
 static gboolean
 is_filler (const SafeguardToken *token)
 {
-  static const char *const words[] = {"from", "of", "by", "for", "annual", "q", "quarter", NULL};
+  static const char *const words[]
+      = {"from", "of", "by", "for", "annual", "q", "quarter", "partner", "partners", NULL};
 
   return token->digits > 0 || g_strv_contains (words, token->word)
          || safeguard_office_match ("refund", token) == 1
@@ -29,10 +30,8 @@ read_name (const char *text, const SafeguardToken *first, const SafeguardToken *
 
   g_autofree char *name = g_strndup (text + first->start, (end - 1)->end - first->start);
   g_autoptr (SafeguardOrganisation) who = safeguard_organisation_resolve (NULL, name);
-  gboolean is_one_payer
-      = who->kind != NULL && !safeguard_organisation_is_kind (who, "safeguarding-partners");
 
-  return is_one_payer ? g_steal_pointer (&who) : NULL;
+  return who->kind != NULL ? g_steal_pointer (&who) : NULL;
 }
 
 SafeguardOrganisation *
