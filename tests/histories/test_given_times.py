@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Times and corrections that someone gave count, but never let an entry answer a report that it did not know of."""
+import itertools
 import unittest
 
-from safeguard import Area
+from safeguard import Area, Error
 
 DAY = '2026-03-02'
 
@@ -45,6 +46,37 @@ class GivenTimes(unittest.TestCase):
         for time, is_open in ('15:00', False), (None, True):
             steps = open_steps(enter(('case-closed', time, {}), ('child-in-need-plan-began', '10:00', {})))
             self.assertEqual('need-plan-visit' in steps, is_open)
+
+
+class Imports(unittest.TestCase):
+    AREA = Area.open('rutland', now='2026-06-04T02:00')
+    ROWS = [{'type': kind, 'id': f'row-{number}', 'at': at, 'recorded': at, **fields}
+            for number, (at, kind, fields) in enumerate([
+                ('2026-06-01T08:20:00Z', 'facts', {'record-keeper': 'social-worker', 'age': 9, 'abuse': 'yes'}),
+                ('2026-06-01T08:30:00Z', 'referral-received', {}), ('2026-06-01T14:00:00Z', 'referral-decided', {}),
+                ('2026-06-02T09:00:00Z', 'strategy-discussion', {})])]
+
+    def order(self, rows):
+        return [event.id for event in self.AREA.import_record('concern', list(rows)).events]
+
+    def test_rows_that_say_when_they_were_recorded_can_be_in_any_order(self):
+        for rows in itertools.permutations(self.ROWS):
+            self.assertEqual(self.order(rows), [row['id'] for row in self.ROWS])
+
+    def test_a_report_stays_behind_a_decision_that_was_recorded_first(self):
+        late = {'type': 'facts', 'id': 'late', 'at': '2026-06-01', 'recorded': '2026-06-03', 'sexual-abuse': 'yes'}
+        self.assertEqual(self.order([late, *self.ROWS])[-1], 'late')
+
+    def test_an_error_gives_the_position_in_the_list(self):
+        with self.assertRaises(Error) as caught:
+            self.order([self.ROWS[3] | {'enquiry': 'perhaps'}, *self.ROWS[:3]])
+        self.assertEqual(caught.exception.path, 'events[0].enquiry')
+
+    def test_midnight_is_a_date_in_any_zone_and_season(self):
+        for day, zone in itertools.product(('2026-01-13', '2026-06-02'), ('Z', '+01:00', '-05:00', '')):
+            case = self.AREA.create('concern')
+            case.add('referral-received', at=f'{day}T00:00:00{zone}')
+            self.assertEqual(str(case.events[0].at), day)
 
 
 class CorrectedCovers(unittest.TestCase):
