@@ -138,11 +138,10 @@ interface Events extends
     | 'no' | 'unknown' | '0' | '1' | 'false' | 'n' | 'not-known' | 'off' | 'on' | 'true' | 'y']> & Record<'person' |
     'post', 'text'> & Record<'seat', 'any'> & Record<'until', 'date'>>,
   Record<'arrived' | 'left', Record<'by', 'text'>>,
-  Record<'assessment-completed' | 'child-in-need-plan-began' | 'child-protection-plan-began' |
-    'first-review-conference-held' | 'looked-after-first-review-held' | 'looked-after-later-review-held' |
-    'looked-after-review-held' | 'looked-after-second-review-held' | 'review-conference-held', Record<'approved-by' |
-    'by' | 'reason', 'text'> & Record<'covers', 'list'> & Record<'warning-lifted', ['yes' | 'no' | '0' | '1' | 'false' |
-    'n' | 'off' | 'on' | 'true' | 'y']>>,
+  Record<'assessment-completed' | 'child-in-need-plan-began' | 'looked-after-first-review-held' |
+    'looked-after-later-review-held' | 'looked-after-review-held' | 'looked-after-second-review-held',
+    Record<'approved-by' | 'by' | 'reason', 'text'> & Record<'covers', 'list'> & Record<'warning-lifted', ['yes' | 'no'
+    | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'attended', Record<'agency' | 'for' | 'person' | 'role', 'text'> & Record<'as', ['member' | 'substitute' |
     'observer' | 'adviser' | 'a-member' | 'a-substitute' | 'an-adviser' | 'an-observer']> & Record<'authority' |
     'nominated', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
@@ -175,6 +174,9 @@ interface Events extends
   Record<'channel-support-agreed', Record<'by' | 'reason' | 'support', 'text'> & Record<'review-on', 'date'>>,
   Record<'child-in-need-review-held', Record<'approved-by' | 'by' | 'change' | 'reason', 'text'> & Record<'covers',
     'list'> & Record<'warning-lifted', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
+  Record<'child-protection-plan-began' | 'first-review-conference-held' | 'review-conference-held', Record<'approved-by'
+    | 'by' | 'category' | 'reason', 'text'> & Record<'covers', 'list'> & Record<'warning-lifted', ['yes' | 'no' | '0' |
+    '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'child-seen' | 'private-fostering-visited', Record<'alone', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' |
     'on' | 'true' | 'y']> & Record<'by' | 'reason', 'text'>>,
   Record<'committed', Record<'case' | 'heading', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' |
@@ -269,8 +271,9 @@ interface Events extends
   Record<'information-received', Record<'by' | 'reason' | 'summary', 'text'> & Record<'nil', ['yes' | 'no' | '0' | '1' |
     'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'information-requested', Record<'agencies', 'list'> & Record<'by' | 'reason', 'text'> & Record<'due', 'date'>>,
-  Record<'initial-conference-held', Record<'approved-by' | 'by' | 'reason', 'text'> & Record<'covers', 'list'> &
-    Record<'plan' | 'warning-lifted', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
+  Record<'initial-conference-held', Record<'approved-by' | 'by' | 'category' | 'reason', 'text'> & Record<'covers',
+    'list'> & Record<'plan' | 'warning-lifted', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' |
+    'y']>>,
   Record<'interest-declared', Record<'agency' | 'item' | 'person' | 'what', 'text'> & Record<'stood-aside', ['yes' |
     'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'item', Record<'item', 'text'>>,

@@ -100,10 +100,9 @@ EVENTS: list[tuple[str, dict[str, str]]] = [
       'any': 'seat',
       'date': 'until'}),
     ('arrived left', {'text': 'by'}),
-    ('assessment-completed child-in-need-plan-began child-protection-plan-began '
-     'first-review-conference-held looked-after-first-review-held '
+    ('assessment-completed child-in-need-plan-began looked-after-first-review-held '
      'looked-after-later-review-held looked-after-review-held '
-     'looked-after-second-review-held review-conference-held',
+     'looked-after-second-review-held',
      {'text': 'approved-by by reason',
       'list': 'covers',
       'yes|no': 'warning-lifted'}),
@@ -146,6 +145,10 @@ EVENTS: list[tuple[str, dict[str, str]]] = [
     ('channel-support-agreed', {'text': 'by reason support', 'date': 'review-on'}),
     ('child-in-need-review-held',
      {'text': 'approved-by by change reason',
+      'list': 'covers',
+      'yes|no': 'warning-lifted'}),
+    ('child-protection-plan-began first-review-conference-held review-conference-held',
+     {'text': 'approved-by by category reason',
       'list': 'covers',
       'yes|no': 'warning-lifted'}),
     ('child-seen private-fostering-visited', {'yes|no': 'alone', 'text': 'by reason'}),
@@ -245,7 +248,10 @@ EVENTS: list[tuple[str, dict[str, str]]] = [
       'integer': 'pence'}),
     ('information-received', {'text': 'by reason summary', 'yes|no': 'nil'}),
     ('information-requested', {'list': 'agencies', 'text': 'by reason', 'date': 'due'}),
-    ('initial-conference-held', {'text': 'approved-by by reason', 'list': 'covers', 'yes|no': 'plan warning-lifted'}),
+    ('initial-conference-held',
+     {'text': 'approved-by by category reason',
+      'list': 'covers',
+      'yes|no': 'plan warning-lifted'}),
     ('interest-declared', {'text': 'agency item person what', 'yes|no': 'stood-aside'}),
     ('item', {'text': 'item'}),
     ('judgement',
