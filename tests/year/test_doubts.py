@@ -151,6 +151,19 @@ class MeetingTest(Case):
         dates = 'Group,Date,Status\nExecutive,15/05/2025,Minutes approved\nExecutive,17/07/2025,Abandoned\n'
         self.check_values(meetings, {'meetings.csv': dates}, {'held': (2, 0), 'cancelled': (1, 1)})
 
+    def test_a_register_may_have_a_date_twice(self):
+        for grid in ('Organisation,14/05/2025,14/05/2025\nCouncil,Present,Absent\nPolice,Present,Present\n',
+                     'Meeting date,Council,Police\n14/05/2025,Present,Present\n14/05/2025,Absent,Present\n'):
+            with self.subTest(grid):
+                self.check_values(seats, {'Executive attendance.csv': grid}, {'both': (3, 4), 'combined': (2, 2)})
+
+    def test_only_one_table_may_name_the_group(self):
+        dates, register = 'Date,State\n14/05/2025,Held\n', 'Date,Agency,Present\n14/05/2025,Police,Yes\n'
+        for first, second in ('Executive meetings', 'attendance'), ('meetings', 'Executive attendance'):
+            with self.subTest(first):
+                self.check_values(meetings, {f'{first}.csv': dates, f'{second}.csv': register},
+                                  {'combined': (1, 0), 'both': (2, 0)})
+
     def test_a_group_is_not_named_after_a_cancellation(self):
         for name in 'Canceled: Executive', 'Executive (cancelled)':
             with self.subTest(name):
@@ -222,6 +235,15 @@ class LogTest(Case):
             year = sheets.year({'actions.csv': ACTION + ''.join(order)})
             self.assertEqual(year['actions']['may_be_late_refs'], ['A1'])
 
+    def test_an_action_may_be_both_completed_and_dropped(self):
+        rows = ''.join(f'A1,Share the guide,Police,30/06/2025,{word},20/06/2025\n' for word in ('Not required', 'Done'))
+        self.check_pair(actions, {'actions.csv': ACTION + rows}, (1, 0, 0), (1, 0, 0), (0, 0, 0))
+
+    def test_a_risk_may_be_in_a_section_for_each_meeting(self):
+        register = (RISK[len('Ref,'):] + 'Meeting of 14 May 2025\nFunding falls,Council,4,4,Open\n'
+                    'Meeting of 17 September 2025\nFunding falls,Police,3,4,Closed 17/09/2025\n')
+        self.check_pair(risks, {'risks.csv': register}, (1, 1), (0, 1), (1, 0))
+
     def test_a_dispute_may_have_a_row_for_each_stage(self):
         files = {'escalations.csv': self.DISPUTE + 'E1,12/05/2025,Health,Council,1,\n'
                                                    'E1,19/05/2025,Health,Council,2,21/05/2025\n'}
@@ -251,6 +273,12 @@ class CarriedTest(Case):
         tabs = {'14 May 2025': RISK + 'R1,Funding falls,Council,4,4,Open\n',
                 '17 Sep 2025': RISK + 'R1,Partners pay less,Council,4,4,Open\n'}
         self.check_pair(risks, {'risk register.xlsx': tabs}, (2, 0), (1, 0), (1, 0))
+
+    def test_another_risk_may_be_all_that_links_two_registers(self):
+        tabs = {name: RISK + f'R1,{title},Council,4,4,Open\nR2,Staff leave,Council,2,2,Open\n'
+                for name, title in (('Meeting 1', 'Funding falls'), ('Meeting 2', 'Partners pay less'))}
+        report = sheets.report({'risk register.xlsx': tabs})
+        self.assertEqual((risks(report), len(report['questions'])), ((None, None), 1))
 
     def test_an_action_may_have_slipped_or_changed_its_owner(self):
         for later, n_late in ('Police,30/06/2026', 0), ('Council,30/06/2025', 1):

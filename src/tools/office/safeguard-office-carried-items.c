@@ -55,6 +55,7 @@ typedef struct
   gboolean is_said_separate; /* that line is "no" */
   gboolean has_dropped_item; /* an open item is in no later table */
   gboolean has_other_source; /* an item is in a later table too, but perhaps from another source */
+  gboolean shares_risk;      /* with a later table, in the same words */
   guint n_found;             /* the items that are in a later table */
 
   gboolean *is_carried; /* for each row */
@@ -148,7 +149,7 @@ are_dated_apart (const Item *item, const Item *next)
 }
 
 /* An item may get a new owner or number, and a risk may be reworded. Two lists can have the same
- * task or the same numbers, so those matches need dates to show that one list follows the other. */
+ * task or the same numbers, so those matches need another sign that one list follows the other. */
 static const Item *
 find_changed (const Comparison *self, const Item *item)
 {
@@ -159,7 +160,7 @@ find_changed (const Comparison *self, const Item *item)
       const Item *next = g_hash_table_lookup (self->later->loose, &item->loose_keys[i]);
 
       if (next != NULL && next->source == item->source
-          && ((is_risk && i == 0) || are_dated_apart (item, next)))
+          && ((is_risk && (i == 0 || self->shares_risk)) || are_dated_apart (item, next)))
         return next;
     }
 
@@ -232,6 +233,9 @@ list_items (Comparison *self)
       g_array_append_val (self->items, item);
     }
   drop_shared_keys (self->items);
+  if (safeguard_office_table_is (self->copy->table, "risks"))
+    SAFEGUARD_ARRAY_FOREACH (Item, item, self->items)
+      self->shares_risk |= g_hash_table_contains (self->later->loose, &item->loose_keys[0]);
   SAFEGUARD_ARRAY_FOREACH (Item, item, self->items)
     {
       if (find_later (self, item) != NULL)
