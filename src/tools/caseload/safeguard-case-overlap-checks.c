@@ -110,11 +110,12 @@ compare_marks (gconstpointer a, gconstpointer b, gpointer self)
   return one->from < two->from ? -1 : one->from > two->from;
 }
 
-/* Checks each child's records in date order, whatever their order in the file. */
-static void
-check_kind (SafeguardCaseRows *self, const SafeguardCaseFile *file, SafeguardCaseKind kind)
+/* The marks of the file's rows of @kind, by child and date, whatever their order in the file.
+ * (transfer full) */
+static GArray *
+sort_marks (SafeguardCaseRows *self, const SafeguardCaseFile *file, SafeguardCaseKind kind)
 {
-  g_autoptr (GArray) marks = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseMark));
+  GArray *marks = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseMark));
 
   for (guint i = file->first_mark; i < file->end_mark; i++)
     {
@@ -124,6 +125,67 @@ check_kind (SafeguardCaseRows *self, const SafeguardCaseFile *file, SafeguardCas
         g_array_append_vals (marks, mark, 1);
     }
   g_array_sort_with_data (marks, compare_marks, self);
+
+  return marks;
+}
+
+/* The @n @marks have the same child and start, so they will be merged, and any end would win. */
+static void
+keep_open (SafeguardCaseRows *self, const SafeguardCaseMark *marks, guint n)
+{
+  const SafeguardCaseMark *open = NULL;
+  gboolean has_ended = FALSE;
+
+  for (guint i = 0; open == NULL && i < n; i++)
+    if (row_at (self, marks[i].place)->to == 0)
+      open = &marks[i];
+  for (guint i = 0; open != NULL && i < n; i++)
+    {
+      SafeguardCaseRow *row = safeguard_case_row_at (self->rows, marks[i].place);
+      gboolean is_episode = row->kind == SAFEGUARD_CASE_CARE_EPISODE;
+
+      /* A placement can change on its first day. */
+      if (row->to == 0
+          || (is_episode && row->to == row->from && (row->says & SAFEGUARD_CASE_CARE_GOES_ON) != 0))
+        continue;
+      has_ended = TRUE;
+      /* A census keeps the rows under one referral apart. */
+      if (row->episode != 0 && row->episode == row_at (self, open->place)->episode)
+        continue;
+      row->to = 0;
+      if (is_episode)
+        row->says &= (guint8) ~(SAFEGUARD_CASE_ENDS_CARE | SAFEGUARD_CASE_CARE_GOES_ON);
+    }
+  if (has_ended)
+    report (self, open,
+            (SafeguardCaseWrong){NULL, "this row is open, but another with the same start date has "
+                                       "ended. The work is treated as open"});
+}
+
+static void
+check_same_starts (SafeguardCaseRows *self, const GArray *marks)
+{
+  for (guint first = 0, end = 1; first < marks->len; first = end++)
+    {
+      const SafeguardCaseMark *same = &g_array_index (marks, SafeguardCaseMark, first);
+
+      while (end < marks->len && compare_marks (same, &same[end - first], self) == 0)
+        end++;
+      keep_open (self, same, end - first);
+    }
+}
+
+static void
+check_kind (SafeguardCaseRows *self, const SafeguardCaseFile *file, SafeguardCaseKind kind)
+{
+  g_autoptr (GArray) marks = sort_marks (self, file, kind);
+
+  /* An enquiry ends with a conference, and a stored record has its own history. */
+  if (kind != SAFEGUARD_CASE_ENQUIRY && file->source != SAFEGUARD_CASE_SOURCE_CONCERNS)
+    check_same_starts (self, marks);
+  /* Any overlap between these is settled when the rows are joined. */
+  if (kind == SAFEGUARD_CASE_NEED_PLAN || kind == SAFEGUARD_CASE_CARE)
+    return;
   for (guint i = 1; i < marks->len; i++)
     {
       const SafeguardCaseMark *mark = &g_array_index (marks, SafeguardCaseMark, i);
@@ -165,7 +227,9 @@ safeguard_case_rows_check_overlaps (SafeguardCaseRows *self, const SafeguardCase
   /* Without the conferences, every enquiry would appear to be still open. */
   if (safeguard_case_rows_has_fields_for (self, SAFEGUARD_CASE_KNOWS_CONFERENCES))
     check_kind (self, file, SAFEGUARD_CASE_ENQUIRY);
+  check_kind (self, file, SAFEGUARD_CASE_NEED_PLAN);
   check_kind (self, file, SAFEGUARD_CASE_PLAN);
+  check_kind (self, file, SAFEGUARD_CASE_CARE);
   check_kind (self, file, SAFEGUARD_CASE_CARE_EPISODE);
   for (guint i = file->first_mark; i < file->end_mark; i++)
     {
