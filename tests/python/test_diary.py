@@ -4,6 +4,7 @@ import datetime
 import json
 import pathlib
 import tempfile
+import re
 import unittest
 import uuid
 import zoneinfo
@@ -202,27 +203,16 @@ class Calendar(DiaryCase):
     def test_the_same_words(self):
         marks = {Safeguard.TimescaleKind.DUTY: '', Safeguard.TimescaleKind.EXPIRY: ': ends'}
         for entry, event in zip(self.entries, self.events):
-            # A name is a line, whatever a pack has written.
-            name = entry.name.replace('\n', ' ')
-            self.assertEqual(event['SUMMARY'], f'{name}{marks[entry.clock.kind]} (record {entry.record})')
+            self.assertRegex(event['SUMMARY'], '^(Meeting|Report|Review|Visit|Task|Time limit)'
+                             + re.escape(f'{marks[entry.clock.kind]} (record {entry.record})'))
             self.assertEqual(event.get('CATEGORIES') and event['CATEGORIES'].to_ical().decode(),
                              entry.holder)
 
-    def test_the_reason(self):
-        description = str(self.event_of('meeting')['DESCRIPTION'])
-        self.assertIn('Timescale: 3 working days\nCounted from: called\nResponsible: the local authority\n'
-                      'Started: Thu 15 Sep 2022\nDue: Wed 21 Sep 2022\n', description)
-        self.assertIn('\nMon 19 Sep 2022  bank holiday: State Funeral of Queen Elizabeth II, '
-                      'first published Fri 9 Sep 2022 18:51\n', description)
-        self.assertIn('\nWed 21 Sep 2022  3  due\n', description)
-        for citation in self.event_of_entry('meeting').clock.citations:
-            self.assertIn(f'Source: {citation}', description)
-            self.assertIn('Arrangements; of, the "town" – é', description)
+    def test_it_gives_no_reason_for_a_childs_task(self):
+        self.assertEqual(str(self.event_of('meeting')['DESCRIPTION']),
+                         'Responsible: the local authority\nDue: Wed 21 Sep 2022\nOpen the record to see the task.\n')
         later = str(self.events[-1]['DESCRIPTION'])
         self.assertIn('later repeat. The date assumes that each earlier one is completed', later)
-
-    def event_of_entry(self, clock):
-        return next(entry for entry in self.entries if entry.clock.id == clock)
 
     def test_the_alarms(self):
         for entry, event in zip(self.entries, self.events):
@@ -278,7 +268,7 @@ class Calendar(DiaryCase):
 
     def test_what_is_met_is_cancelled(self):
         self.assertEqual(list(self.cancelled_by(STAMP + delta(days=9), met=date(2022, 9, 18)).items()),
-                         [('2022-09-21', f'Done: {AWKWARD} (record child/17; é, 2)')])
+                         [('2022-09-21', 'Done: Meeting (record child/17; é, 2)')])
 
     def test_rounds_on_another_day_are_cancelled(self):
         cancelled = self.cancelled_by(STAMP + delta(days=9), visited=date(2022, 9, 18))

@@ -210,3 +210,33 @@ safeguard_process_lists_propose (SafeguardPlan *plan, SafeguardProceedingRuling 
       if (entries->type->fields[j].each_in != NULL)
         follow_list (plan, ruling, entries, &entries->type->fields[j]);
 }
+
+static gboolean
+is_for_one_name (SafeguardResult *result, const SafeguardItemParts *item)
+{
+  const SafeguardTypedEntries *entries;
+
+  for (guint i = 0; (entries = safeguard_typed_entries_get (result, i)) != NULL; i++)
+    for (guint j = 0; j < entries->type->n_fields; j++)
+      if (entries->type->fields[j].each_in != NULL && g_strcmp0 (entries->type->id, item->act) == 0
+          && g_strcmp0 (entries->type->fields[j].id, item->subject_field) == 0)
+        return TRUE;
+
+  return FALSE;
+}
+
+const SafeguardItemParts *
+safeguard_process_lists_find_step (SafeguardResult *result, const SafeguardItemParts *item)
+{
+  if (result->kind != &safeguard_kind_process || item->subject == NULL
+      || !is_for_one_name (result, item))
+    return NULL;
+
+  const GPtrArray *items = safeguard_result_peek_plan (result)->items;
+
+  for (guint i = 0; i < items->len; i++)
+    if (g_str_equal (safeguard_checklist_item_peek_parts (items->pdata[i])->id, item->act))
+      return safeguard_checklist_item_peek_parts (items->pdata[i]);
+
+  return NULL;
+}
