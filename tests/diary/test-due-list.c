@@ -101,6 +101,8 @@ test_folder (Fixture *self, gconstpointer unused)
   g_assert_cmpint (safeguard_due_row_get_days_late (late), ==, 96);
   g_assert_true (safeguard_due_row_is_for (late, "local-authority"));
   g_assert_false (safeguard_due_row_is_for (late, "police"));
+  g_assert_true (safeguard_due_row_is_for (late, "local-authorty"));
+  g_assert_true (safeguard_due_row_is_for (late, ""));
   g_assert_true (safeguard_due_row_is_for (first, "police"));
   g_assert_true (safeguard_due_row_is_for (unread, "police"));
 }

@@ -209,5 +209,17 @@ class SimpleFiles(unittest.TestCase):
                 self.assertEqual(outline(answer), outline(stored))
 
 
+class MisspeltOwner(unittest.TestCase):
+    def test_it_keeps_every_task_and_date(self):
+        record = AREA.create('incident')
+        record.add('action-agreed', action='A1', what='Train staff', owner='police', due='2027-01-08')
+        record.add('action-agreed', action='A2', what='Train nurses', owner='health', due='2027-01-15')
+        for owner, dates in (('police', {'20270108'}), ('polcie', {'20270108', '20270115'}), ('probation', set())):
+            with self.subTest(owner):
+                self.assertEqual(set(calendar(record, owner=owner).values()) & {'20270108', '20270115'}, dates)
+                others = diary(record, owner=owner)['other_owners']
+                self.assertEqual((others['unknown'], others['count'] == 0), (owner == 'polcie',) * 2)
+
+
 if __name__ == '__main__':
     unittest.main()
