@@ -47,6 +47,7 @@ CASES = 'Child ID,Date of referral,Assessment start date,Assessment completed\n'
 CARE = 'Child ID,Date started to be looked after,Date of latest statutory review,Date of last social work visit\n'
 EPISODES = 'CHILD,DECOM,RNE,LS,DEC,REC\n'
 REVIEWS = 'CHILD,DOB,REVIEW\n'
+YEAR = ('--year', '2023-24')
 
 
 class MissedTest(unittest.TestCase):
@@ -71,6 +72,30 @@ class MissedTest(unittest.TestCase):
         answer = json.loads(self.ask(files, '--json'))
         answer['measures'] = {one['id']: (one['numerator'], one['denominator']) for one in answer['measures']}
         return answer
+
+    def test_an_ended_row_does_not_hide_an_open_one_with_the_same_start(self):
+        period = ('--period', '2025-26')
+        for heading, ended, still_open, duty, others in (
+                ('Child ID,CP plan start date,CP plan end date,Date of latest review conference\n',
+                 'A,02/06/2025,02/06/2025,\n', 'A,02/06/2025,,\n', 'plan-review', ()),
+                (CASES, 'A,02/06/2025,02/06/2025,09/06/2025\n', 'A,02/06/2025,02/06/2025,\n', 'assessment', ()),
+                (EPISODES, 'A,02/06/2025,S,C2,09/06/2025,E8\n', 'A,02/06/2025,S,C2,,\n', 'looked-after-review',
+                 (REVIEWS + 'A,02/03/2015,05/06/2025\n',))):
+            with self.subTest(duty):
+                alone = self.owed(heading + still_open, *others, arguments=period)['A']
+                self.assertIn((duty, 'overdue'), [one[:2] for one in alone])
+                for rows in ended + still_open, still_open + ended:
+                    self.assertEqual(self.owed(heading + rows, *others, arguments=period)['A'], alone)
+                    self.assertIn('1 data error', self.ask({'a.csv': heading + rows}, *period))
+                later = self.owed(heading + ended + still_open, heading + ended, *others, arguments=period)['A']
+                self.assertNotIn((duty, 'overdue'), [one[:2] for one in later])
+
+    def test_a_small_list_does_not_show_what_happened_after_its_last_date(self):
+        files = {'a.csv': CASES + 'A,02/09/2025,02/09/2025,\nB,02/06/2025,02/06/2025,\nC,04/08/2025,04/08/2025,05/09/2025\n'}
+        self.assertEqual([json.loads(self.ask(files, '--json', *year))['overdue']['number']
+                          for year in ((), ('--year', '2025-12-01'))], [1, 2])
+        self.assertIn('the status of 1 assessment', ' '.join(self.ask(files).split()))
+        self.assertIn('"incomplete"', self.ask(files, '--csv'))
 
     def test_a_move_that_is_coded_as_a_start_keeps_the_period_of_care(self):
         def episodes(ended, reason, began, status='C2'):
@@ -149,7 +174,7 @@ class MissedTest(unittest.TestCase):
         for heading in ('OrganisationCompletingAssessment', 'Organisation completing assessment'):
             early_help = (f'ChildUniqueID,AssessmentStartDate,AssessmentCompletionDate,{heading}\n'
                           'A,12/09/2023,02/10/2023,School\n')
-            self.assertEqual(self.owed(early_help, referrals, social_care)['A'],
+            self.assertEqual(self.owed(early_help, referrals, social_care, arguments=YEAR)['A'],
                              [('assessment', 'overdue', '2023-11-13')])
 
     def test_short_breaks(self):
@@ -228,7 +253,8 @@ class MissedTest(unittest.TestCase):
                 'A,2023-10-02,2023-10-20\nB,2021-05-04,2023-07-03\n')
         totals = self.totals(text)
         self.assertEqual((totals['to'], totals['last_day_in_files']), ('2024-03-31', '2023-10-20'))
-        self.assertEqual(self.overdue(text), {'A': ['2024-01-20'], 'B': ['2024-01-03']})
+        self.assertEqual(self.overdue(text), {})
+        self.assertEqual(self.overdue(text, arguments=YEAR), {'A': ['2024-01-20'], 'B': ['2024-01-03']})
 
     def test_a_list_beside_a_census_of_another_day(self):
         held = census(('C', '', referral('2024-03-04')))
@@ -285,7 +311,7 @@ class MissedTest(unittest.TestCase):
         referrals = 'Child ID,Date of referral\nA,2023-09-01\nA,2023-09-05\nB,2023-09-05\nC,2023-09-11\n'
         assessments = ('Child ID,Assessment start date,Assessment completed\n'
                        'A,2023-09-06,2023-10-02\nB,2023-09-04,2023-10-02\nC,2023-07-03,2023-09-20\n')
-        self.assertEqual(self.overdue(referrals, assessments), {'C': ['2023-11-13']})
+        self.assertEqual(self.overdue(referrals, assessments, arguments=YEAR), {'C': ['2023-11-13']})
 
     def test_birth_and_death_in_any_file(self):
         episodes, reviews = EPISODES + 'A,01/02/2020,S,C2,,\n', 'CHILD,REVIEW\nA,01/05/2023\n'
@@ -305,7 +331,7 @@ class MissedTest(unittest.TestCase):
         for one, other in (('356', '355'), ('Stockport', 'Salford City Council'), ('356.0', 'Salford')):
             rows = [f'{one},1,2023-09-11,,\n', f'{other},1,2023-05-11,2023-05-11,2023-05-22\n']
             for text in (''.join(rows), ''.join(reversed(rows))):
-                self.assertEqual(self.owed('LA,' + CASES + text),
+                self.assertEqual(self.owed('LA,' + CASES + text, arguments=YEAR),
                                  {'1 (authority 356)': [('assessment', 'overdue', '2023-11-13')],
                                   '1 (authority 355)': [('assessment', 'met', '2023-07-14')]})
         files = {f'{n}.xml': census(('1', '', referral('2023-05-02')), authority=n) for n in (355, 356)}
@@ -323,7 +349,8 @@ class MissedTest(unittest.TestCase):
     def test_hints_in_headings_and_lines_below(self):
         text = ('Child ID,Date of referral (dd/mm/yyyy),Assessment start date (if applicable)\nA,11/09/2023,\n'
                 'North Total,1,\nCount,1,\nPage 1 of 1,,Printed 12/12/2023\n')
-        self.assertEqual((self.owed(text), self.faults(text)), ({'A': [('assessment', 'overdue', '2023-11-13')]}, []))
+        self.assertEqual((self.owed(text, arguments=YEAR), self.faults(text)),
+                         ({'A': [('assessment', 'overdue', '2023-11-13')]}, []))
 
     def test_nothing_is_left_out_in_silence(self):
         first = holds('Section47', S47ActualStartDate='2023-06-06', DateOfInitialCPC='2023-06-26')

@@ -13,6 +13,7 @@ import unittest
 
 COMMAND = os.environ['SAFEGUARD']
 CENSUS = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT'], 'examples', 'files', 'census.xml')
+YEAR = ('--year', '2023-24')
 
 
 class WrittenTest(unittest.TestCase):
@@ -41,10 +42,10 @@ class WrittenTest(unittest.TestCase):
     def test_a_file_that_excel_opens_with_its_accents(self):
         """Excel wants a mark of byte order; programs that are given the text want none."""
         path = self.table(('Child ID', 'Referral date', 'Assessment start'), ('Zo\xeb', '2023-12-11', ''))
-        self.assertTrue(self.ask(path, '--csv').startswith('"child"'))
+        self.assertTrue(self.ask(path, '--csv', *YEAR).startswith('"child"'))
         sheet = path.with_name('overdue.csv')
         with sheet.open('wb') as file:
-            subprocess.run([COMMAND, 'caseload', path, '--csv'], stdout=file, check=True, timeout=60)
+            subprocess.run([COMMAND, 'caseload', path, '--csv', *YEAR], stdout=file, check=True, timeout=60)
         self.assertEqual(sheet.read_bytes()[:3], b'\xef\xbb\xbf')
         self.assertIn('Zo\xeb', sheet.read_text(encoding='utf-8-sig'))
 
@@ -56,7 +57,7 @@ class WrittenTest(unittest.TestCase):
             return [(row['state'], row['due'])
                     for row in csv.DictReader(io.StringIO(self.ask(path, '--csv', *arguments)))]
 
-        self.assertEqual(due('2023-12-11'), [('overdue', '2024-02-15')])
+        self.assertEqual(due('2023-12-11', *YEAR), [('overdue', '2024-02-15')])
         self.assertEqual(due('2023-12-11', '--year', '2024-02-15'), [('running', '2024-02-15')])
         self.assertEqual(due('2023-12-11', '--year', '2024-02-16'), [('overdue', '2024-02-15')])
         for day in ('15/2/2024', 'Thu 15 Feb 2024'):
@@ -172,7 +173,7 @@ class WrittenTest(unittest.TestCase):
         ids = ['=1+1', '+44', '-7', '@now', 'plain', 'a "b", c']
         path = self.table(['Child ID', 'Team', 'Date of referral', 'Assessment start date'],
                           *([one, '=' + one, '2023-05-02', ''] for one in ids))
-        rows = csv.DictReader(io.StringIO(self.ask(path, '--csv')))
+        rows = csv.DictReader(io.StringIO(self.ask(path, '--csv', *YEAR)))
         self.assertEqual([row['child'] for row in rows], ["'=1+1", "'+44", "'-7", "'@now", 'plain', 'a "b", c'])
         groups = csv.DictReader(io.StringIO(self.ask(path, '--csv', '--measures', '--by', 'team')))
         self.assertTrue(all(row['group'][:2] in ('', "'=") for row in groups))
@@ -180,7 +181,7 @@ class WrittenTest(unittest.TestCase):
     def test_a_calendar(self):
         text = self.ask(CENSUS, '--ics').replace('\r\n ', '')
         self.assertEqual(text.count('STATUS:CONFIRMED'), 4)
-        self.assertIn('SUMMARY:Overdue: Review conference (child C-07)', text)
+        self.assertIn('SUMMARY:Overdue: Meeting (child C-07)', text)
         self.assertIn('DTSTART;VALUE=DATE:20240410', text)
         self.assertEqual(text.count('BEGIN:VALARM'), 1)
 
@@ -206,10 +207,11 @@ class WrittenTest(unittest.TestCase):
 
     def test_calendars_of_two_areas_share_no_event(self):
         heading, row = ['Child ID', 'Referral date', 'Assessment start'], ('1', '2023-09-11', '')
-        uids = [uid for area in ('leeds', 'rutland', 'bolton') for uid in self.events(heading, row, '--policy', area)]
+        uids = [uid for area in ('leeds', 'rutland', 'bolton')
+                for uid in self.events(heading, row, '--policy', area, *YEAR)]
         self.assertEqual(len(set(uids)), 3)
         # An authority is the same by its name and by its number in a file.
-        self.assertEqual(list(self.events(['LA', *heading], ('383', *row))), uids[:1])
+        self.assertEqual(list(self.events(['LA', *heading], ('383', *row), *YEAR)), uids[:1])
 
     def test_nothing_small_is_published(self):
         """By group: how many referrals there are, and how many of them come to nothing."""
@@ -250,7 +252,7 @@ class WrittenTest(unittest.TestCase):
         rows += [(f'Q-{n}', '2024-02-05', '', '') for n in range(2)]
         path = self.table(['Child ID', 'CP plan start', 'Latest review conference', 'Review conference',
                            'CP plan end'], *((*row, '') for row in rows))
-        answer = json.loads(self.ask(path, '--publish', '--json'))
+        answer = json.loads(self.ask(path, '--publish', '--json', *YEAR))
         said = {measure['id']: measure['denominator'] for measure in answer['measures']}
         self.assertIn(None, (said['plans-reviewed-in-time'], said['plans-at-31-march-of-two-years']))
 

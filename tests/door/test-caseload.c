@@ -225,7 +225,9 @@ test_one_wrong_value (void)
                                                  "A-2,\"two\nlines\",2023-10-02,2023-10-02,\n",
                                            wrong[i].row, "\n", NULL);
       g_autoptr (JsonObject) answer
-          = ask_list (ASKED ", \"files\": [\"cases.csv\"], \"on\": \"2024-03-31\"}", list);
+          = ask_list (ASKED ", \"files\": [\"cases.csv\"], \"on\": \"2024-03-31\", "
+                            "\"year\": \"2023-24\"}",
+                      list);
 
       g_test_message ("%s", wrong[i].row);
       g_assert_false (json_object_has_member (answer, "error"));
@@ -337,7 +339,7 @@ static void
 test_late_assessments (void)
 {
   g_autoptr (JsonObject) answer
-      = ask_list (ASKED ", \"on\": \"2024-03-31\", \"measure\": \"assessments-in-45-days\", "
+      = ask_list (ASKED ", \"year\": \"2023-24\", \"measure\": \"assessments-in-45-days\", "
                         "\"rows\": 2}",
                   CASES "A-1,,2023-10-02,2023-10-02,2023-12-04\n"
                         "A-2,,2023-10-02,2023-10-02,2023-12-14\n"

@@ -65,7 +65,7 @@ class CaseloadTest(unittest.TestCase):
             ['Child ID', 'Referral date', 'Assessment start', 'Assessment completed', 'Team', 'Social worker'],
             ['c-1', '2023-10-02', '2023-10-02', '', 'North', 'Worker 1'],
             ['c-2', '2023-10-02', '2023-10-02', '', '', ''],
-            ['c-3', '2023-10-02', '2023-10-02', '2023-10-20', '', ''])])
+            ['c-3', '2023-10-02', '2023-10-02', '2023-10-20', '', ''])], year='2023-24')
         self.assertEqual([(one.get_team(), one.get_worker()) for one in caseload.overdue],
                          [('North', 'Worker 1'), (None, None)])
         assessments = caseload.measures[0]

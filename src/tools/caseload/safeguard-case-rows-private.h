@@ -79,6 +79,7 @@ struct _SafeguardCaseRows
   GPtrArray *files;             /* of SafeguardCaseFile */
   GHashTable *holders;          /* id -> SafeguardCaseHolder */
   SafeguardDayNumber today;     /* the latest possible date, or 0 if not known */
+  gboolean is_undated;          /* nobody said which period the files cover */
   gboolean has_later;           /* dates after today were left out */
   SafeguardDayNumber first_day; /* the earliest plausible date */
   /* The current file's name for each field, or NULL. */

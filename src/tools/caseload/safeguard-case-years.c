@@ -264,11 +264,16 @@ safeguard_case_rows_find_reach (const SafeguardCaseRows *self,
       SafeguardDayNumber latest
           = file->is_return || file->is_older ? end : end + MAX (slack, MIN_SLACK);
 
+      /* A small list may have been exported on any later date, so only a stated period covers it.
+       */
+      if (!is_sure && !file->is_older)
+        latest = !file->is_return && self->is_undated ? end : until;
+
       for (guint j = 0; j < SAFEGUARD_CASE_DUTY_N; j++)
         if ((file->fields & places[j]) != 0)
           {
             reach[j] = MAX (reach[j], end);
-            at_most[j] = MAX (at_most[j], is_sure || file->is_older ? latest : until);
+            at_most[j] = MAX (at_most[j], latest);
           }
     }
   for (guint j = 0; j < SAFEGUARD_CASE_DUTY_N; j++)

@@ -170,7 +170,7 @@ add_omissions (GString *csv,
                const GArray *columns,
                gboolean name_period)
 {
-  g_autofree char *omissions = safeguard_case_rows_describe_omissions (caseload->rows);
+  g_autofree char *omissions = safeguard_caseload_describe_missing_work (caseload);
 
   if (omissions == NULL)
     return;

@@ -42,6 +42,20 @@ make_uid (const SafeguardCaseload *self, const SafeguardCaseDuty *duty)
                             safeguard_case_duty_get_id (duty->kind), from, NULL});
 }
 
+/* A calendar is copied to phones, so it does not say that a child has a plan or is looked after. */
+static const char *
+name_work (SafeguardCaseDutyKind kind)
+{
+  if (kind >= SAFEGUARD_CASE_DUTY_CARE_VISIT)
+    return "Visit";
+  if (kind == SAFEGUARD_CASE_DUTY_CARE_REVIEW)
+    return "Review";
+
+  return kind == SAFEGUARD_CASE_DUTY_ASSESSMENT || kind == SAFEGUARD_CASE_DUTY_REASSESSMENT
+             ? "Assessment"
+             : "Meeting";
+}
+
 static void
 add_event (Calendar *self, const SafeguardCaseDuty *duty, const char *before, gboolean cancelled)
 {
@@ -55,7 +69,7 @@ add_event (Calendar *self, const SafeguardCaseDuty *duty, const char *before, gb
 
   g_autofree char *from = safeguard_day_number_to_text (duty->from);
   g_autofree char *summary
-      = g_strdup_printf ("%s%s (child %s)", before, safeguard_case_duty_get_name (duty->kind),
+      = g_strdup_printf ("%s%s (child %s)", before, name_work (duty->kind),
                          (const char *)g_ptr_array_index (self->caseload->rows->ids, duty->child));
   g_autofree char *description = g_strdup_printf ("Counted from: %s\n", from);
 
@@ -109,7 +123,7 @@ add_cancellation (Calendar *self, const SafeguardCaseDuty *duty, guint working_d
 static void
 add_omissions (Calendar *self)
 {
-  g_autofree char *omissions = safeguard_case_rows_describe_omissions (self->caseload->rows);
+  g_autofree char *omissions = safeguard_caseload_describe_missing_work (self->caseload);
 
   if (omissions == NULL)
     return;
@@ -177,7 +191,7 @@ safeguard_caseload_write_icalendar (SafeguardCaseload *self,
  * an iCalendar file (RFC 5545).
  *
  * Each deadline is an event on its due date. Deadlines that are not yet overdue have an alarm one
- * day before. Events identify children by ID, but UIDs do not contain the ID.
+ * day before. Events give only the kind of work and the child's ID. UIDs do not contain the ID.
  *
  * Deadlines that an export in the previous three months could have included, and that are now met
  * or no longer due, are added as cancelled events.

@@ -22,6 +22,7 @@ struct _SafeguardCaseload
   SafeguardCaseYear year;
   gboolean year_is_guessed;     /* from the latest date in the files */
   SafeguardDayNumber last_told; /* that date */
+  gboolean is_small;            /* the files have too few dates to show when they were exported */
   guint population;             /* the area's child population, or 0 */
   gint population_year;         /* the year of the mid-year estimate, or 0 */
   SafeguardLayers *layers;      /* of the rules for the end of the period */
@@ -96,6 +97,9 @@ GArray *safeguard_caseload_tally (const SafeguardCaseload *self, const Safeguard
 /* A child's group, in a caseload that is grouped by a column. Borrowed. */
 const char *safeguard_caseload_get_group_of (const SafeguardCaseload *self, guint32 child);
 
+/* Why a list of overdue work may be too short, for a file that has no summary. NULL if it is
+ * complete. (transfer full) */
+char *safeguard_caseload_describe_missing_work (const SafeguardCaseload *self);
 /* Describes the work that was not checked because the files do not cover it. (transfer full) */
 GPtrArray *safeguard_caseload_list_unknown (const SafeguardCaseload *self);
 /* The part of that list that has no numbers of children, and can be published. (transfer full) */

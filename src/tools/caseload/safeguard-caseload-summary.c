@@ -264,6 +264,16 @@ summarise_duties (SafeguardSummaryParts *parts, const SafeguardCaseload *self)
                                 "Children's social care", "by its due date", 0);
 }
 
+static gboolean
+has_uncovered_duties (const SafeguardCaseRows *rows)
+{
+  for (guint i = 0; i < SAFEGUARD_CASE_DUTY_N; i++)
+    if (rows->n_uncovered[i] > 0)
+      return TRUE;
+
+  return FALSE;
+}
+
 static void
 add_file_notices (SafeguardSummaryParts *parts, const SafeguardCaseload *self)
 {
@@ -271,10 +281,14 @@ add_file_notices (SafeguardSummaryParts *parts, const SafeguardCaseload *self)
     {
       g_autofree char *last = safeguard_day_number_to_text (self->last_told);
 
-      g_ptr_array_add (parts->notices,
-                       g_strdup_printf ("The files do not say which period they cover, so it was "
-                                        "worked out from their dates. The latest date is %s.",
-                                        last));
+      g_ptr_array_add (
+          parts->notices,
+          g_strdup_printf ("The files do not say which period they cover, so it was "
+                           "worked out from their dates. The latest date is %s.%s",
+                           last,
+                           has_uncovered_duties (self->rows)
+                               ? " To check work that was due later, give the date of the export."
+                               : ""));
     }
   for (guint i = 0; i < G_N_ELEMENTS (private_notes); i++)
     {

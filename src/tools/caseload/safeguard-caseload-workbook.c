@@ -468,7 +468,7 @@ write_owed (Writer *self)
       = {{"Child", 16},        {"Team", 22}, {"Worker", 20},    {"Duty", 24}, {"Status", 12},
          {"Counted from", 12}, {"Due", 12},  {"Days late", 12}, {NULL, 0}};
   g_autoptr (GPtrArray) owed = safeguard_caseload_find_overdue (self->caseload);
-  g_autofree char *omissions = safeguard_case_rows_describe_omissions (self->caseload->rows);
+  g_autofree char *omissions = safeguard_caseload_describe_missing_work (self->caseload);
 
   g_ptr_array_extend_and_steal (
       owed, safeguard_caseload_find_due_within (self->caseload, SAFEGUARD_CASE_SOON));

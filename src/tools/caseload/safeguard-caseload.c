@@ -341,6 +341,7 @@ find_year (SafeguardCaseload *self, const char *said, GError **error)
   else if (self->rows->concerns != NULL && (period.to = self->rows->concerns->as_at) != 0)
     year = safeguard_day_number_get_financial_year (period.to);
   self->year_is_guessed = year == 0;
+  self->rows->is_undated = said == NULL;
   if (year == 0)
     {
       guint slack;
@@ -349,6 +350,7 @@ find_year (SafeguardCaseload *self, const char *said, GError **error)
       year = day != 0 ? MIN (guess_year (self->rows), safeguard_day_number_get_financial_year (day))
                       : 0;
       self->last_told = day;
+      self->is_small = slack == 0;
       /* A list gives the position on its export date. A return gives it at the end of its year,
        * unless its dates end before March. */
       if (slack != 0
@@ -634,6 +636,23 @@ safeguard_caseload_list_unknown (const SafeguardCaseload *self)
       }
 
   return unknown;
+}
+
+char *
+safeguard_caseload_describe_missing_work (const SafeguardCaseload *self)
+{
+  g_autofree char *omissions = safeguard_case_rows_describe_omissions (self->rows);
+  guint n = 0;
+
+  for (guint i = 0; self->is_small && i < SAFEGUARD_CASE_DUTY_N; i++)
+    n += self->rows->n_uncovered[i];
+  if (n == 0)
+    return g_steal_pointer (&omissions);
+
+  return g_strdup_printf ("%s%sThe status of %u %s is not known. To check work that was due after "
+                          "the files' latest date, give the date of the export.",
+                          omissions != NULL ? omissions : "", omissions != NULL ? " " : "", n,
+                          n == 1 ? "duty" : "duties");
 }
 
 /* No single population applies to several authorities. */
