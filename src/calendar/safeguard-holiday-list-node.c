@@ -193,8 +193,11 @@ read_pack (SafeguardHolidayList *self, const SafeguardNode *calendar, SafeguardI
   if (moves == NULL)
     moves = safeguard_node_get (calendar, "moved");
 
-  if (one_offs != NULL)
-    read_holidays (self, one_offs, log);
+  gboolean is_overlay = safeguard_node_get (calendar->parent, "overlays") != NULL;
+
+  SAFEGUARD_NODE_FOREACH (day, one_offs)
+    if (!safeguard_holiday_is_closure (day, is_overlay))
+      read_holiday (self, day, log);
   SAFEGUARD_NODE_FOREACH (move, moves)
     read_move (self, move, log);
 

@@ -109,6 +109,23 @@ safeguard_holiday_law_copy (const SafeguardHolidayLaw *self)
 }
 
 SafeguardHolidayLaw *
+safeguard_holiday_law_without_closures (const SafeguardHolidayLaw *self)
+{
+  SafeguardHolidayLaw *copy = NULL;
+
+  for (guint i = self->one_offs->len; i-- > 0;)
+    {
+      if (!g_array_index (self->one_offs, SafeguardOneOffHoliday, i).is_closure)
+        continue;
+      if (copy == NULL)
+        copy = safeguard_holiday_law_copy (self);
+      g_array_remove_index (copy->one_offs, i);
+    }
+
+  return copy;
+}
+
+SafeguardHolidayLaw *
 safeguard_holiday_law_with_one_off (const SafeguardHolidayLaw *self,
                                     SafeguardDayNumber day,
                                     const char *name,

@@ -41,7 +41,8 @@ timescales_new (GPtrArray *rules,
   SafeguardTimescales *self = g_new0 (SafeguardTimescales, 1);
 
   g_atomic_ref_count_init (&self->ref_count);
-  self->calendar = calendar != NULL ? g_object_ref (calendar) : NULL;
+  self->calendar
+      = calendar != NULL ? g_object_ref (safeguard_calendar_peek_statutory (calendar)) : NULL;
   self->rules = rules;
   self->off = off;
   self->holder_names = holder_names;

@@ -138,7 +138,9 @@ redate (SafeguardRequest *request,
                                   ? safeguard_policy_get_calendar (first->policy, error)
                                   : NULL;
   g_autoptr (SafeguardCalendar) after
-      = before != NULL ? safeguard_calendar_with_list (before, holidays, error) : NULL;
+      = before != NULL ? safeguard_calendar_with_list (safeguard_calendar_peek_statutory (before),
+                                                       holidays, error)
+                       : NULL;
   g_autoptr (GListModel) moves
       = after != NULL ? safeguard_diary_redate (diary, after, error) : NULL;
 

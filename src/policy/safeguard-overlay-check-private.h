@@ -51,6 +51,8 @@ void safeguard_overlay_check_losses (const SafeguardPack *overlay,
 void safeguard_overlay_check_unused (const SafeguardPack *overlay,
                                      SafeguardPolicy *policy,
                                      SafeguardIssueLog *log);
+/* Says whether each one-off day is a bank holiday or a closure. */
+void safeguard_overlay_check_holidays (const SafeguardPack *overlay, SafeguardIssueLog *log);
 /* Reports a review's steps that are due in the wrong order. */
 void safeguard_overlay_check_review_steps (const SafeguardPack *overlay,
                                            SafeguardPolicy *policy,

@@ -183,6 +183,7 @@ safeguard_overlay_check (SafeguardPack *overlay,
   if (policy == NULL)
     return;
   safeguard_overlay_check_unused (overlay, policy, log);
+  safeguard_overlay_check_holidays (overlay, log);
   safeguard_overlay_check_review_steps (overlay, policy, log);
   safeguard_overlay_check_scores (overlay, policy, log);
 

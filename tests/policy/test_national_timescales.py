@@ -214,6 +214,29 @@ class NationalTimescales(unittest.TestCase):
             messages = [finding.message for finding in result.findings if finding.code == 'holiday-from-overlay']
             self.assertEqual([message in result.summary.notices for message in messages], [True] * reported)
 
+    def test_only_a_bank_holiday_moves_the_date(self):
+        for day, due in (({'name': 'Offices closed'}, '2026-06-08'), ({'name': 'Coronation'}, '2026-06-08'),
+                         ({'name': 'Closed after the bank holiday'}, '2026-06-08'),
+                         ({'name': 'Bank holiday', 'bank-holiday': False}, '2026-06-08'),
+                         ({'name': 'Coronation', 'bank-holiday': True}, '2026-06-09')):
+            with self.subTest(day):
+                result = self.incident({'calendar': {'one-offs': {'extra': {'date': '2026-06-03', **day}}}})
+                self.assertEqual(self.notification(result), [(due, 'overdue')])
+                self.assertEqual('holiday-from-overlay' in [finding.code for finding in result.findings],
+                                 due != '2026-06-08')
+
+    def test_a_closure_is_still_not_a_working_day(self):
+        closed = {'calendar': {'one-offs': {'shut': {'date': '2026-06-03', 'name': 'Offices closed'},
+                                            'extra': {'date': '2026-07-03', 'name': 'An extra bank holiday'}}}}
+        path = pathlib.Path(self.write({'overlays': 'rutland', **closed}), '0.yaml')
+        door = safeguard.Door([path])
+        self.assertEqual(str(door.working_days('2026-06-01', 5, policy='rutland')), '2026-06-09')
+        self.assertEqual(door.due('notify-panel', '2026-06-01', policy='rutland')['due'], '2026-06-08')
+        with open(path, encoding='utf-8') as pack:
+            check = safeguard.Door().ask('policy-check', **{'input-text': pack.read()})
+        self.assertEqual([(issue['code'], issue['severity']) for issue in check['issues']],
+                         [('no-effect', 'information'), ('looser-timescale', 'information')])
+
     def test_an_overlay_can_use_a_short_name(self):
         for names in (('hull', 'kingston-upon-hull'), ('kingston-upon-hull', 'hull')):
             packs = self.write(*({'overlays': name, 'timescales': {'notify-panel': limit}}

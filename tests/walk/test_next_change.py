@@ -16,7 +16,7 @@ from walk import sample
 SEEDS = [int(seed) for seed in sys.argv[1:]] or [1, 2]
 TICK = timedelta(microseconds=1)
 TRIAL = '''{safeguard-pack: 1, id: trial, overlays: rutland, title: Trial, in-force: {from: 2026-10-12, to: 2026-10-14},
-  calendar: {one-offs: {extra: {date: 2026-10-13, name: An extra holiday, published: 2026-01-05}}}}'''
+  calendar: {one-offs: {extra: {date: 2026-10-13, name: An extra bank holiday, published: 2026-01-05}}}}'''
 
 
 class TimedArea(safeguard.Area):

@@ -4,12 +4,14 @@
 
 #include "safeguard-dispute-log-private.h"
 #include "safeguard-listing-private.h"
+#include "safeguard-timescales-private.h"
 
 /* The first day is not counted. Returns -1 outside the calendar. */
 static int
 count_working_days (SafeguardPolicy *policy, SafeguardDayNumber from, SafeguardDayNumber to)
 {
-  SafeguardCalendar *calendar = safeguard_policy_get_calendar (policy, NULL);
+  SafeguardCalendar *calendar
+      = safeguard_timescales_peek_calendar (safeguard_policy_peek_timescales (policy));
   g_autoptr (GDate) first = safeguard_day_number_to_date (from + 1);
   g_autoptr (GDate) after = safeguard_day_number_to_date (to + 1);
   g_autoptr (GError) outside = NULL;

@@ -6,6 +6,7 @@
 #include "safeguard-document-write-private.h"
 #include "safeguard-event-private.h"
 #include "safeguard-offices-private.h"
+#include "safeguard-timescales-private.h"
 
 SafeguardPolicy *
 safeguard_year_get_policy (const SafeguardYearAsked *asked, SafeguardDayNumber day, GError **error)
@@ -138,7 +139,9 @@ safeguard_year_count_working_days (SafeguardPolicy *policy,
                                    SafeguardDayNumber to)
 {
   SafeguardCalendar *calendar
-      = policy != NULL ? safeguard_policy_get_calendar (policy, NULL) : NULL;
+      = policy != NULL
+            ? safeguard_timescales_peek_calendar (safeguard_policy_peek_timescales (policy))
+            : NULL;
 
   if (calendar == NULL || from <= SAFEGUARD_SOME_DAY || to < from)
     return SAFEGUARD_NOT_COUNTED;
