@@ -132,7 +132,11 @@ safeguard_sitting_free (SafeguardSitting *self)
 SafeguardSpells
 safeguard_sitting_place_untimed (const SafeguardSitting *self, SafeguardSpells bounds)
 {
-  return (SafeguardSpells){CLAMP (self->settled, bounds.first, bounds.last), bounds.last};
+  guint settled = CLAMP (self->settled, bounds.first, bounds.last);
+
+  /* If a late arrival changed the quorum, nobody knows whether the business waited for it. */
+  return (SafeguardSpells){self->run_ends[bounds.first] >= settled ? settled : bounds.first,
+                           bounds.last};
 }
 
 SafeguardSpells

@@ -125,15 +125,28 @@ class Quorum(unittest.TestCase):
 
 
 class UntimedBusiness(unittest.TestCase):
-    def test_it_follows_the_late_arrivals_in_any_order_of_typing(self):
+    def test_the_clerk_is_asked_if_a_late_arrival_made_the_quorum(self):
         for arrival in {'time': '10:10'}, {}:
-            entries = [('arrived', {'by': 'C', **arrival}), ('decision', {'what': 'Renew the contract'}),
+            entries = [('arrived', {'by': 'C', **arrival}), ('decision', {'id': 'd', 'what': 'Renew the contract'}),
                        ('vote', {'decision': 'Adopt the plan', **AGREED})]
             for order in itertools.permutations(entries):
                 record = hold()
                 for type, fields in order:
                     record.add(type, **fields)
-                self.assertEqual((tasks(record), decisions(record, 'taken')), ([], [(True,), (True,)]))
+                self.assertEqual((tasks(record), outcomes(record)), (['confirm-decision/d'], ['carried']))
+                self.assertIn(('Renew the contract', False), decisions(record, 'what', 'taken'))
+
+    def test_a_time_after_the_arrival_settles_it(self):
+        record = hold()
+        record.add('arrived', by='C', time='10:10')
+        record.correct(record.add('decision', what='Renew the contract'), 'Time added', time='10:30')
+        self.assertEqual((tasks(record), decisions(record, 'taken')), ([], [(True,)]))
+
+    def test_nobody_is_asked_about_an_arrival_that_changed_nothing(self):
+        record = hold({**THREE, 'D': 'school'})
+        record.add('arrived', by='D', time='10:40')
+        record.add('decision', what='Renew the contract')
+        self.assertEqual((tasks(record), decisions(record, 'taken')), ([], [(True,)]))
 
     def test_the_clerk_is_asked_if_the_quorum_was_lost(self):
         for time, expected in ('10:15', ([], [(True, False)])), ('10:25', (['quorum'], [(False, True)])):

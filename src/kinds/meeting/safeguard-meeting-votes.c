@@ -342,6 +342,41 @@ has_ballot (const SafeguardVoterEntry *entry)
   return entry->ballot != 0 && entry->ballot != SAFEGUARD_BALLOT_ABSENT;
 }
 
+static gboolean
+has_voted (const SafeguardVote *vote, const char *agency)
+{
+  for (guint i = 0; i < vote->entries->len; i++)
+    {
+      const SafeguardVoterEntry *entry = vote->entries->pdata[i];
+
+      if (has_ballot (entry) && g_strcmp0 (entry->voter, agency) == 0)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* A vote with no time came after the arrival of each partner who voted. */
+static SafeguardSpells
+place_vote (const Reader *self, const SafeguardVote *vote, SafeguardEvent *event, guint n_before)
+{
+  SafeguardSpells spells = place (self, event, n_before);
+  guint last = has_time (self, event) ? spells.first : MIN (spells.last, self->sitting->settled);
+
+  for (guint spell = spells.first + 1; spell <= last; spell++)
+    {
+      SafeguardEvent *movement = safeguard_sitting_get_cause (self->sitting, spell);
+      const char *agency = safeguard_attendee_get_agency (
+          g_hash_table_lookup (self->meeting->people, safeguard_event_get_by (movement)));
+
+      if (safeguard_meeting_event_get_type_of (movement) != SAFEGUARD_MEETING_LEFT
+          && has_voted (vote, agency))
+        spells.first = spell;
+    }
+
+  return has_time (self, event) ? spells : safeguard_sitting_place_untimed (self->sitting, spells);
+}
+
 /* A further vote is by email if it is dated after the meeting, or only absent partners cast it. */
 static gboolean
 is_by_email (const Reader *self, const SafeguardVote *vote, SafeguardDayNumber day)
@@ -445,7 +480,8 @@ add_vote (const Reader *self, SafeguardEvent *event, guint n_before, GError **er
       = vote->agrees_to_decision
         || (earlier != NULL && self->meeting != NULL && is_by_email (self, vote, day));
   gboolean is_in_sitting = self->sitting != NULL && !is_reply;
-  SafeguardSpells spells = is_in_sitting ? place (self, event, n_before) : (SafeguardSpells){0};
+  SafeguardSpells spells
+      = is_in_sitting ? place_vote (self, vote, event, n_before) : (SafeguardSpells){0};
 
   if (is_in_sitting)
     mark_not_attending (self, vote, spells);
