@@ -42,6 +42,23 @@ class ApartTest(unittest.TestCase):
         self.assertLessEqual(len(cells & {'40', '39', '38'}), 1)
         self.assertIn('400', cells)
 
+    def test_a_totals_parts_can_be_at_any_distance(self):
+        others = [f'Contacts in zone {n},' + ','.join(str(1000 + 137 * n * n + 91 * q) for q in range(4)) for n in range(1, 50)]
+        for parts in ({'Police reports': 62, 'School reports': 37},
+                      {f'Referrals from {name}': count for name, count in
+                       (('the police', 41), ('schools', 27), ('health', 19), ('families', 12))}):
+            first, *rest = (f'{label},{count},{count},{count},{count}' for label, count in parts.items())
+            rows = ['Indicator,2025-26 Q1,2025-26 Q2,2025-26 Q3,2025-26 Q4', 'Referrals,100,100,100,99', first, *others,
+                    *rest, 'Referrals from housing,1,1,1,0']
+            (self.here / 'office' / 'Scorecard.csv').write_text('\n'.join(rows))
+            (self.here / 'office' / 'safeguard-year.txt').write_text(
+                ''.join(f'publish {row.partition(",")[0]} = yes\n' for row in rows[1:]))
+            self.assertEqual(self.write('out'), 0)
+            with (self.here / 'out' / 'activity.csv').open(encoding='utf-8-sig') as file:
+                shown = {row[0] for row in csv.reader(file) if row[2].isdigit()}
+            self.assertGreater(len(shown), 45)
+            self.assertTrue({'Referrals', *parts} - shown, parts)
+
     def test_a_payment_names_no_incident(self):
         self.assertEqual(self.write('out'), 0)
         spending = (self.here / 'out' / 'spending.csv').read_text()

@@ -25,7 +25,7 @@ typedef struct
   GPtrArray *counts;
   GPtrArray *lists[2];    /* the counts in lists, for last year and this year */
   GPtrArray *activity[2]; /* those that are shown with another year */
-  guint n_sums, n_explored;
+  guint n_sums, n_explored, n_steps;
 } SafeguardReportSums;
 
 /* The arguments are those of safeguard_report_suppress_counts(). */

@@ -8,13 +8,15 @@
 #include <string.h>
 
 /* Distances in rows. Within BESIDE, a sum is always accepted. Within NEAR, the quarters must not
- * contradict it. Within FAR, they must confirm it. */
+ * contradict it. At any other distance, they must confirm it. */
 #define BESIDE 3
 #define NEAR 8
+/* How far apart the rows for open, started and ended can be. */
 #define FAR 40
 #define MAX_TERMS 4
 #define MAX_EXPLORED 1000
 #define MAX_SUMS 100000
+#define MAX_STEPS 200000000
 /* The value of a count only ranks it, so one that is absurdly large is capped to avoid overflow. */
 #define MAX_VALUE 1e12
 
@@ -163,7 +165,7 @@ add_runs (Sums *self, Count *const *at, gssize step, guint n, gboolean is_all)
   double sum = 0;
   guint n_unknown = 0;
 
-  for (guint i = 1; total != NULL && i <= n && (is_all || (i <= FAR && sum < total->value)); i++)
+  for (guint i = 1; total != NULL && i <= n && (is_all || sum < total->value); i++)
     {
       Count *part = at[step * (gssize)i];
 
@@ -187,6 +189,57 @@ add_runs (Sums *self, Count *const *at, gssize step, guint n, gboolean is_all)
                && safeguard_report_is_small (total->value - sum)
                && may_be_parts (total, (Count **)parts->pdata, parts->len, FALSE))
         add_sum (self, total, (Count **)parts->pdata, parts->len, total->value - sum);
+    }
+}
+
+/* The words that a total's parts are likely to share with it. (transfer full) */
+static GStrv
+list_words (const Count *count)
+{
+  static const char *const ignored[] = {"total", "all", "number", "of", "the", "", NULL};
+  g_autofree char *folded
+      = g_utf8_casefold (count != NULL && count->label != NULL ? count->label : "", -1);
+  g_auto (GStrv) words = g_strsplit_set (folded, " :,()-", -1);
+  g_autoptr (GStrvBuilder) kept = g_strv_builder_new ();
+
+  for (char **word = words; *word != NULL; word++)
+    if (!g_strv_contains (ignored, *word))
+      g_strv_builder_add (kept, *word);
+
+  return g_strv_builder_end (kept);
+}
+
+/* Whether a label has all the words of a total's, as "Referrals from schools" has "Referrals". */
+static gboolean
+names_part (const char *const *label, const char *const *total)
+{
+  for (const char *const *word = total; *word != NULL; word++)
+    if (!g_strv_contains (label, *word))
+      return FALSE;
+
+  return *total != NULL;
+}
+
+/* A total may have any number of parts, with other rows between them. So the rows that are named
+ * after it are taken as a run. @counts has a year's count for each of @height rows, at intervals of
+ * @width. */
+static void
+add_named_parts (Sums *self, Count *const *counts, guint height, guint width)
+{
+  g_autoptr (GPtrArray) keys = g_ptr_array_new_with_free_func ((GDestroyNotify)g_strfreev);
+  g_autoptr (GPtrArray) run = g_ptr_array_new ();
+
+  for (guint row = 0; row < height; row++)
+    g_ptr_array_add (keys, list_words (counts[row * width]));
+  for (guint row = 0; row < height && !safeguard_report_sums_are_spent (self); row++)
+    {
+      g_ptr_array_set_size (run, 0);
+      g_ptr_array_add (run, counts[row * width]);
+      for (guint other = 0; other < height; other++)
+        if (other != row && names_part (keys->pdata[other], keys->pdata[row]))
+          g_ptr_array_add (run, counts[other * width]);
+      if (run->len > 2)
+        add_runs (self, (Count **)run->pdata, 1, run->len - 1, FALSE);
     }
 }
 
@@ -247,7 +300,7 @@ add_repeats (Sums *self, Count *a)
 gboolean
 safeguard_report_sums_are_spent (const Sums *self)
 {
-  return self->n_explored > MAX_EXPLORED || self->n_sums > MAX_SUMS;
+  return self->n_explored > MAX_EXPLORED || self->n_sums > MAX_SUMS || self->n_steps > MAX_STEPS;
 }
 
 /* Whether to accept a sum whose rows are this far @apart. @gaps has each quarter's remainder, or
@@ -300,20 +353,42 @@ may_hold (const Terms *terms)
   return is_plausible_sum (gaps, 4, last - first);
 }
 
+/* The counts that a sum can use. Only one value can end a sum, so they are indexed by value. */
+typedef struct
+{
+  const GPtrArray *counts;
+  GHashTable *firsts; /* from a value to the first position that has it, plus 1 */
+  guint *nexts;       /* for each position, the next with its value, or G_MAXUINT */
+} Pool;
+
+/* G_MAXUINT if no count has @value. */
+static guint
+find_first (const Pool *pool, double value)
+{
+  return GPOINTER_TO_UINT (
+             g_hash_table_lookup (pool->firsts, &(gint64){(gint64)MIN (value, MAX_VALUE)}))
+         - 1;
+}
+
 static void
-extend (Sums *self, const GPtrArray *pool, guint from, Terms *terms, double sum)
+extend (Sums *self, const Pool *pool, guint from, Terms *terms, double sum)
 {
   const Count *last = terms->counts[terms->n - 1];
+  gboolean is_last = terms->n == MAX_TERMS - 1;
 
-  for (guint i = from; i < pool->len; i++)
+  self->n_steps++;
+  for (guint i = is_last ? find_first (pool, fabs (sum)) : from;
+       i < pool->counts->len && !safeguard_report_sums_are_spent (self);
+       i = is_last ? pool->nexts[i] : i + 1)
     {
-      Count *next = pool->pdata[i];
+      Count *next = pool->counts->pdata[i];
 
+      self->n_steps++;
+      if (i < from)
+        continue;
       if (terms->n > 1 && last->is_indicator && !terms->counts[0]->is_indicator
           && next->row > last->row + NEAR)
         break;
-      if (terms->n == MAX_TERMS - 1 && next->value != fabs (sum))
-        continue;
       terms->counts[terms->n++] = next;
       for (int sign = -1; sign <= 1; sign += 2)
         {
@@ -335,7 +410,7 @@ safeguard_report_sums_explore (Sums *self, Count *count)
       || safeguard_report_sums_are_spent (self))
     return;
 
-  g_autoptr (GPtrArray) pool = g_ptr_array_new ();
+  g_autoptr (GPtrArray) others = g_ptr_array_new ();
   Terms terms = {{count}, {1}, 1};
 
   count->is_explored = TRUE;
@@ -344,12 +419,24 @@ safeguard_report_sums_explore (Sums *self, Count *count)
     {
       Count *other = count->fellows->pdata[i];
 
-      if (other->is_known && !other->is_explored
-          && (!other->is_indicator || !count->is_indicator
-              || ABS ((int)other->row - (int)count->row) <= FAR))
-        g_ptr_array_add (pool, other);
+      if (other->is_known && !other->is_explored)
+        g_ptr_array_add (others, other);
     }
-  extend (self, pool, 0, &terms, count->value);
+
+  g_autoptr (GHashTable) firsts = g_hash_table_new (g_int64_hash, g_int64_equal);
+  g_autofree gint64 *values = g_new (gint64, others->len + 1);
+  g_autofree guint *nexts = g_new (guint, others->len + 1);
+  const Pool pool = {others, firsts, nexts};
+
+  for (guint i = others->len; i-- > 0;)
+    {
+      double value = ((Count *)others->pdata[i])->value;
+
+      values[i] = (gint64)MIN (value, MAX_VALUE);
+      nexts[i] = find_first (&pool, value);
+      g_hash_table_insert (firsts, &values[i], GUINT_TO_POINTER (i + 1));
+    }
+  extend (self, &pool, 0, &terms, count->value);
 }
 
 /* --- from last year to this one */
@@ -507,6 +594,8 @@ add_table (Sums *self,
                    ? report->records->indicators
                    : NULL,
                report->year);
+  for (guint column = 1; has_years && column < width; column++)
+    add_named_parts (self, &grid[column], height, width);
   for (guint i = 0; i < height * width; i++)
     {
       guint row = i / width, column = i % width;
