@@ -14,6 +14,7 @@
 
 /* What the id of a table for the public starts with. */
 #define PUBLIC "public/"
+#define PRIVATE_FILE "report.json"
 
 static struct
 {
@@ -299,31 +300,65 @@ add_table (SafeguardCliFiles *files,
     safeguard_cli_files_add_unsealed (files, name, NULL, SAFEGUARD_CLI_PUBLIC);
 }
 
+/* People send the folder of tables whole, so the private file goes beside it. (transfer full) */
+static char *
+name_private_folder (const char *folder)
+{
+  g_autofree char *whole = g_canonicalize_filename (folder, NULL);
+  g_autofree char *path = g_strconcat (whole, "-private", NULL);
+  g_autoptr (GFile) here = g_file_new_for_path (".");
+  g_autoptr (GFile) file = g_file_new_for_path (path);
+  char *relative = g_file_get_relative_path (here, file);
+
+  return relative != NULL ? relative : g_steal_pointer (&path);
+}
+
+/* Fails if @path would be read as a record, or has something other than this year's draft. */
+static gboolean
+check_draft (const SafeguardCommand *command,
+             const char *path,
+             SafeguardResponse *response,
+             GError **error)
+{
+  if (!safeguard_cli_year_check_apart (path, command->rest, error))
+    return FALSE;
+  /* A report beside the records is opened in case it is last year's. */
+  if (is_draft (path, response))
+    safeguard_cli_forget_input (path);
+  else if (!command->force && has_content (path))
+    return safeguard_output_fail (path, "it is not a draft of this year's report",
+                                  "Name another folder, or use --force to replace it.", error);
+
+  return TRUE;
+}
+
 static gboolean
 save_tables (const SafeguardCommand *command, SafeguardResponse *response, GError **error)
 {
-  g_autoptr (SafeguardCliFiles) files = safeguard_cli_files_new (command, options.output);
-  g_autofree char *mark = g_build_filename (options.output, "report.json", NULL);
+  g_autofree char *private_folder = name_private_folder (options.output);
+  g_autofree char *draft = g_build_filename (private_folder, PRIVATE_FILE, NULL);
+  g_autofree char *stray = g_build_filename (options.output, PRIVATE_FILE, NULL);
 
-  if (!safeguard_cli_year_check_apart (mark, command->rest, error))
+  if (!check_draft (command, stray, response, error)
+      || !check_draft (command, draft, response, error))
     return FALSE;
-  /* A report beside the records is opened in case it is last year's. */
-  if (is_draft (mark, response))
-    safeguard_cli_forget_input (mark);
-  else if (!command->force && has_content (mark))
-    return safeguard_output_fail (mark, "it is not a draft of this year's report",
-                                  "Name another folder, or use --force to replace it.", error);
 
-  g_autoptr (GBytes) json = safeguard_response_make_document (response, "report.json", error);
+  g_autoptr (GBytes) json = safeguard_response_make_document (response, PRIVATE_FILE, error);
+  g_autoptr (SafeguardCliFiles) tables = safeguard_cli_files_new (command, options.output);
+  g_autoptr (SafeguardCliFiles) private_files = safeguard_cli_files_new (command, private_folder);
 
   if (json == NULL)
     return FALSE;
-  safeguard_cli_files_add_unsealed (files, "report.json", json, SAFEGUARD_CLI_PRIVATE);
+  safeguard_cli_files_add_unsealed (private_files, PRIVATE_FILE, json, SAFEGUARD_CLI_PRIVATE);
+  if (g_file_test (stray, G_FILE_TEST_EXISTS))
+    safeguard_cli_files_add_unsealed (tables, PRIVATE_FILE, NULL, SAFEGUARD_CLI_PRIVATE);
   for (const char *const *id = safeguard_response_get_table_ids (response); *id != NULL; id++)
     if (g_str_has_prefix (*id, PUBLIC))
-      add_table (files, options.output, response, *id);
+      add_table (tables, options.output, response, *id);
 
-  return safeguard_cli_files_save (files, error);
+  return safeguard_cli_files_check (tables, error)
+         && safeguard_cli_files_save (private_files, error)
+         && safeguard_cli_files_save (tables, error);
 }
 
 /* The returns go last, because the request means the later of two files with one name.
@@ -402,8 +437,15 @@ save (SafeguardCommand *command, SafeguardResponse *response)
     }
   if (command->json)
     return SAFEGUARD_EXIT_ANSWERED;
+
+  g_autofree char *private_folder = is_folder ? name_private_folder (options.output) : NULL;
+  g_autofree char *kept
+      = is_folder
+            ? g_strdup_printf (". Keep %s for next year, but do not publish it", private_folder)
+            : NULL;
+
   safeguard_cli_print_line (stdout, "Wrote %s%s.", options.output,
-                            is_folder     ? ". Do not publish the report.json in it"
+                            is_folder     ? kept
                             : is_workbook ? ". Do not publish it"
                             : is_word (options.output)
                                 ? ". Replace its highlighted prompts before you publish it"

@@ -42,7 +42,10 @@ void safeguard_cli_files_add_unsealed (SafeguardCliFiles *self,
                                        SafeguardCliAudience audience);
 /* Adds the picture that --svg asks for. FALSE with FILE_UNWRITABLE if the name is "-". */
 gboolean safeguard_cli_files_add_picture (SafeguardCliFiles *self, const char *svg, GError **error);
-/* FALSE with FILE_UNWRITABLE. */
+/* Creates the folder and checks the files, so that several lists can be checked before any is
+ * saved. FALSE with FILE_UNWRITABLE. */
+gboolean safeguard_cli_files_check (SafeguardCliFiles *self, GError **error);
+/* Checks the files, and then writes them. FALSE with FILE_UNWRITABLE. */
 gboolean safeguard_cli_files_save (SafeguardCliFiles *self, GError **error);
 
 /* Saves one file whose content ends in a seal. */

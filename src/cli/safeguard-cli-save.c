@@ -241,18 +241,19 @@ apply (const SafeguardCliFiles *self, const File *file, Step step, GError **erro
 {
   g_autofree gpointer *paths = g_hash_table_get_keys_as_array (inputs, NULL);
   g_autoptr (GBytes) nothing = g_bytes_new_static ("", 0);
-  const SafeguardOutput output = {
-      .path = file->path,
-      .content = file->content != NULL ? file->content : nothing,
-      .inputs = (const char *const *)paths,
-      .is_private = file->audience == SAFEGUARD_CLI_PRIVATE,
-      .force = self->command->force,
-      .remedy = file->content == NULL
-                    ? "Its table is now empty. Move the file, or use --force to delete it."
-                : self->folder != NULL ? "Name another folder, or use --force to replace the file."
-                                       : "Name another file, or use --force to replace it.",
-      .recognise = file->name != NULL ? is_listed : NULL,
-      .data = file};
+  const SafeguardOutput output
+      = {.path = file->path,
+         .content = file->content != NULL ? file->content : nothing,
+         .inputs = (const char *const *)paths,
+         .is_private = file->audience == SAFEGUARD_CLI_PRIVATE,
+         .force = self->command->force,
+         .remedy
+         = file->content == NULL
+               ? "It is no longer part of this output. Move the file, or use --force to delete it."
+           : self->folder != NULL ? "Name another folder, or use --force to replace the file."
+                                  : "Name another file, or use --force to replace it.",
+         .recognise = file->name != NULL ? is_listed : NULL,
+         .data = file};
 
   return step (&output, error);
 }
@@ -284,13 +285,20 @@ check_all (const SafeguardCliFiles *self, GError **error)
 }
 
 gboolean
-safeguard_cli_files_save (SafeguardCliFiles *self, GError **error)
+safeguard_cli_files_check (SafeguardCliFiles *self, GError **error)
 {
   if (self->folder != NULL && g_mkdir_with_parents (self->folder, 0777) != 0)
     return safeguard_output_fail (self->folder, g_strerror (errno), NULL, error);
-  if (self->has_unsealed)
+  if (self->has_unsealed && self->old_digests == NULL)
     add_digests (self);
-  if (!check_all (self, error))
+
+  return check_all (self, error);
+}
+
+gboolean
+safeguard_cli_files_save (SafeguardCliFiles *self, GError **error)
+{
+  if (!safeguard_cli_files_check (self, error))
     return FALSE;
   /* A file may be standard output itself. The command checks that stream when it exits. */
   fflush (stdout);

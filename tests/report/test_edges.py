@@ -132,19 +132,19 @@ class EdgesTest(unittest.TestCase):
         self.call('office', '--year', '2025-26', '--output', 'out')
         for draft, compared, says in (
                 ('What,2025/26,2026/27\nReferrals,104,90\nCalls,7,8\n', 1, []),
-                ('What,2025/26,2026/27\nreferrals,401,90\n', 1, ['is 401, but 104 in out/report.json']),
-                ('Year,Referrals\nLast year,140\nThis year,90\n', 1, ['is 140, but 104 in out/report.json']),
+                ('What,2025/26,2026/27\nreferrals,401,90\n', 1, ['is 401, but 104 in out-private/report.json']),
+                ('Year,Referrals\nLast year,140\nThis year,90\n', 1, ['is 140, but 104 in out-private/report.json']),
                 ('What,2024/25,2026/27\nReferrals,401,90\n', 0, []),
                 ('Contributions\nPartner,Last year,Paid\nPolice,£100,£120\n', 1, []),
                 ('Contributions\nPartner,Last year,Paid\nPolice,£110,£120\n', 1,
-                 ['is £110, but £100.40 in out/report.json']),
+                 ['is £110, but £100.40 in out-private/report.json']),
                 ('Learners\nAgency,2025-26,2026-27\nPolice,11,12\n', 0, [])):
             with self.subTest(draft):
-                answer = json.loads(self.check(draft, 'd.csv', 'out/report.json', '--json').stdout)
+                answer = json.loads(self.check(draft, 'd.csv', 'out-private/report.json', '--json').stdout)
                 self.assertEqual(answer['compared'], compared)
                 self.assertEqual([one['says'][one['says'].index(' is ') + 1:] for one in answer['faults']], says)
         (self.home / 'odd.json').write_text('[1]')
-        for files in (['out/report.json', 'd.csv'], ['d.csv', 'odd.json']):
+        for files in (['out-private/report.json', 'd.csv'], ['d.csv', 'odd.json']):
             self.assertIn('Give the draft first', self.check('What,2025-26\nCalls,7\n', *files).stderr)
 
     def test_remedies(self):

@@ -214,12 +214,19 @@ class VerbTest(unittest.TestCase):
     def test_the_folder_serves_next_year(self):
         for _ in range(2):
             self.assertEqual(self.call('office', '--year', '2025-26', '--output', 'out').returncode, 0)
-        self.assertEqual(json.loads((self.home / 'out' / 'report.json').read_text('utf-8')), self.answer()[0])
+        self.assertEqual(json.loads((self.home / 'out-private' / 'report.json').read_text('utf-8')), self.answer()[0])
+        self.assertEqual(list((self.home / 'out').glob('*.json')), [])
         self.assertIn('"Referrals",100,104', (self.home / 'out' / 'activity.csv').read_text('utf-8-sig'))
         self.assertFalse((self.home / 'out' / 'action_rows.csv').exists())
         self.write('figures.csv', 'Ref,Indicator,Agency,Kind,2026-27 Q1,2026-27 Q2\nI1,Referrals,Police,Number,7,8\n')
-        done = self.call('office', 'out/report.json', '--year', '2026-27', '--json')
+        done = self.call('office', 'out-private/report.json', '--year', '2026-27', '--json')
         self.assertEqual(json.loads(done.stdout)['figures']['I1']['last_year'], 104)
+
+    def test_an_earlier_draft_leaves_the_public_folder(self):
+        self.call('office', '--year', '2025-26', '--output', 'first')
+        (self.home / 'first-private').rename(self.home / 'out')
+        self.assertEqual(self.call('office', '--year', '2025-26', '--output', 'out/').returncode, 0)
+        self.assertEqual([(self.home / name / 'report.json').exists() for name in ('out', 'out-private')], [False, True])
 
     def test_json_records_and_the_finance_appendix(self):
         files = [EXAMPLES / 'stockport' / 'year-2017-18', EXAMPLES / 'stockport-2017-18' / 'fund.json']

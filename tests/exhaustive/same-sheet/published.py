@@ -41,7 +41,7 @@ def run_report(folder, answers, output):
 
 
 def read_json(tables):
-    return json.loads((tables / 'report.json').read_text(encoding='utf-8'))
+    return json.loads((tables.with_name(f'{tables.name}-private') / 'report.json').read_text(encoding='utf-8'))
 
 
 def read_tables(folder, names):
