@@ -240,7 +240,7 @@ def make_record(area: safeguard.Area, id: str, child: Element, rows: list[Row], 
 
 
 def migrate(council: str, census: str, *tables: str) -> bool:
-    """Prints the records. Returns False if a data error left anyone out."""
+    """Prints the records. Returns False if anyone was left out."""
     root = parse(census).getroot()
     for element in root.iter():
         element.text = (element.text or '').strip()
@@ -259,7 +259,7 @@ def migrate(council: str, census: str, *tables: str) -> bool:
             reasons.append(reason)
     if reasons:
         print(f'Not migrated: {len(reasons)} of {len(ids)} children.', file=sys.stderr)
-    return all(isinstance(reason, CannotRepresent) for reason in reasons)
+    return not reasons
 
 
 if __name__ == '__main__':

@@ -42,7 +42,10 @@ run_check (SafeguardCommand *command)
   if (response == NULL)
     return safeguard_command_refuse (command, error);
 
-  return command->json ? safeguard_cli_print_response_json (response) : print_text (response);
+  g_autoptr (SafeguardTable) faults = safeguard_response_make_table (response, "faults", NULL);
+  int status = command->json ? safeguard_cli_print_response_json (response) : print_text (response);
+
+  return safeguard_table_get_n_rows (faults) > 0 ? SAFEGUARD_EXIT_REFUSED : status;
 }
 
 const SafeguardCliVerb safeguard_cli_report_check = {

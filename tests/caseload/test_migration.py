@@ -84,6 +84,10 @@ class OrdinaryReturns(unittest.TestCase):
         self.assertEqual({id: str(result.status) for id, result in results.items()},
                          {'planned': 'open', 'closed': 'closed'})
 
+    def test_any_child_who_is_left_out_gives_status_1(self):
+        self.migrate(make_child('quiet', '2014-06-17', make_case('2021-06-03')))
+        self.assertEqual((self.done.returncode, self.done.stdout), (1, ''))
+
     def test_a_table_can_be_saved_in_other_ways(self):
         child, clean = make_child('A', '2014-06-17', make_case('2025-01-06')), self.HEADINGS + 'A,06/01/2025,S,C2,,\n'
         self.migrate(child, episodes=clean)

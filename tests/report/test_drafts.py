@@ -116,8 +116,13 @@ class DraftTest(unittest.TestCase):
                 pathlib.Path(folder, name).write_bytes(content)
             done = subprocess.run([os.environ['SAFEGUARD'], 'report', 'check', *files, *more], cwd=folder,
                                   capture_output=True, encoding='utf-8')
-        self.assertEqual(done.returncode, status, done.stderr)
-        return done.stderr if status else done.stdout
+        if status:
+            self.assertEqual(done.returncode, status, done.stderr)
+            return done.stderr
+        self.assertEqual(done.stderr, '')
+        if '--json' in more:
+            self.assertEqual(done.returncode, int(bool(json.loads(done.stdout)['faults'])))
+        return done.stdout
 
     def faults(self, files, member='says'):
         return [fault[member] for fault in json.loads(self.check(files, '--json'))['faults']]

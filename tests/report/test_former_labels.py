@@ -47,8 +47,9 @@ class FormerLabelsTest(unittest.TestCase):
         (self.home / 'last.html').write_text(last_year, 'utf-8')
         done = subprocess.run([test_verb.COMMAND, 'report', 'check', 'this.html', 'last.html', '--json'],
                               cwd=self.home, check=False, capture_output=True, encoding='utf-8')
-        self.assertEqual(done.returncode, 0, done.stderr)
-        return len(json.loads(done.stdout)['faults'])
+        count = len(json.loads(done.stdout)['faults'])
+        self.assertEqual(done.returncode, min(count, 1), done.stderr)
+        return count
 
     def test_activity(self):
         self.assertEqual(self.count_faults(self.draft(), old_page(ACTIVITY)), 1)

@@ -55,7 +55,8 @@ def answers(rows, *words):
         for ending, make in (('csv', as_csv), ('xlsx', as_xlsx), ('ods', as_ods)):
             path = pathlib.Path(folder, f'scorecard.{ending}')
             path.write_bytes(make(rows))
-            yield json.loads(subprocess.check_output([os.environ['SAFEGUARD'], *words, path, '--json']))
+            yield json.loads(subprocess.run([os.environ['SAFEGUARD'], *words, path, '--json'], capture_output=True,
+                                            check=False).stdout)
 
 
 class PercentTest(unittest.TestCase):
