@@ -14,7 +14,8 @@ static const struct
     {"Decision", "decision decide decided"},
     {"Meeting", "meeting conference discussion group"},
     {"Plan", "plan planned"},
-    {"Report", "report reported notify notified notification inform informed tell form returns"},
+    {"Report",
+     "report reported notify notified notification inform informed tell form return returns"},
     {"Review", "review reviewed"},
     {"Visit", "visit visits see seen interview"},
 };

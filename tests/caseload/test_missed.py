@@ -91,7 +91,8 @@ class MissedTest(unittest.TestCase):
                 self.assertNotIn((duty, 'overdue'), [one[:2] for one in later])
 
     def test_a_small_list_does_not_show_what_happened_after_its_last_date(self):
-        files = {'a.csv': CASES + 'A,02/09/2025,02/09/2025,\nB,02/06/2025,02/06/2025,\nC,04/08/2025,04/08/2025,05/09/2025\n'}
+        files = {'a.csv': CASES + 'A,02/09/2025,02/09/2025,\nB,02/06/2025,02/06/2025,\n'
+                                  'C,04/08/2025,04/08/2025,05/09/2025\n'}
         self.assertEqual([json.loads(self.ask(files, '--json', *year))['overdue']['number']
                           for year in ((), ('--year', '2025-12-01'))], [1, 2])
         self.assertIn('the status of 1 assessment', ' '.join(self.ask(files).split()))

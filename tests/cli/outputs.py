@@ -41,7 +41,7 @@ KINDS = {
     'report page': Kind(REPORT, 'out/a.html', *AUTUMN, 0o644),
     'report in Word': Kind(REPORT, 'out/a.docx', *AUTUMN, 0o644),
     'report workbook': Kind(('report', 'actions.csv', '--output'), 'out/a.xlsx', *YEARS, 0o600),
-    'report folder': Kind(REPORT, 'out-private/report.json', *AUTUMN, 0o600),
+    'report folder': Kind(REPORT, 'out/actions_by_source.csv', ('--on', '2025-04-02'), AUTUMN[1], 0o644),
     'Word document': Kind(MINUTES, 'out/a.docx', *DECEMBER, 0o600),
     'document page': Kind(MINUTES, 'out/a.html', *DECEMBER, 0o600),
     'rules': Kind(('policy', 'show', 'england', '--output'), 'out/a.docx', *DAYS, 0o644),

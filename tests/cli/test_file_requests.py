@@ -49,7 +49,8 @@ class FileRequests(CommandTest):
 
     def test_report_check(self):
         for files in (['draft-report.html'], ['draft-report.html'] * 2):
-            self.assertEqual(self.command('report', 'check', *files), safeguard.check_report(*files))
+            status, out, _ = self.run_command('report', 'check', *files, '--json')
+            self.assertEqual((status, json.loads(out)), (1, safeguard.check_report(*files)))
 
     def test_relative_dates(self):
         for read, file in ((safeguard.Year, 'office'), (safeguard.Report, 'office'),

@@ -141,11 +141,13 @@ class Places(CommandTest):
     def test_englands_rules_are_in_no_part_of_the_answer(self):
         began = '2026-12-14'
         inputs = {'assess': {'present': ['significant-harm'], 'events': {'referral-received': began}},
-                  'incident': {'aware': began, 'present': ['child-died', 'abuse-or-neglect-known-or-suspected', 'in-area']},
+                  'incident': {'aware': began,
+                               'present': ['child-died', 'abuse-or-neglect-known-or-suspected', 'in-area']},
                   'journey': {'id': 'c1', 'events': [{'type': 'referral-received', 'at': began}]}}
         for verb, given in inputs.items():
             with self.subTest(verb):
-                inside, outside = self.ask([concern(area, verb=verb, input=given, svg=True) for area in ('leeds', 'Cardiff')])
+                inside, outside = self.ask([concern(area, verb=verb, input=given, svg=True)
+                                            for area in ('leeds', 'Cardiff')])
                 self.assertTrue(inside['clocks'])
                 self.assertEqual(outside['result'], {'level': None, 'duty': None, 'emergency': False})
                 self.assertEqual((outside['clocks'], outside['findings'], outside.get('svg')), ([], [], None))

@@ -37,6 +37,8 @@ def fault(example, folder, date):
     refused = printed.REFUSED.search(example.text)
     if refused:
         right = done.returncode == 1 and f'[{refused[1]}]' in done.stderr
+    elif example.text.startswith('safeguard report check'):  # The example draft has figures that disagree.
+        right = done.returncode == 1 and done.stdout and not done.stderr
     else:
         right = done.returncode == 0 and (done.stdout or written(folder) != before)
     return None if right else f'{date}: {example.source}: {example.text}\n{done.returncode}: {done.stderr}'

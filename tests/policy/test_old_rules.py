@@ -19,7 +19,8 @@ OURS = {'safeguard-pack': 1, 'id': 'ours-2026', 'overlays': 'leeds', 'title': 'O
 RENEWED = OURS | {'id': 'ours-2027', 'in-force': {'from': '2027-04-15', 'to': '2027-09-30'}}
 HOLIDAY = {'safeguard-pack': 1, 'id': 'holiday', 'overlays': 'leeds', 'title': 'A holiday',
            'in-force': {'from': '2027-04-01'},
-           'calendar': {'one-offs': {'extra': {'date': '2027-05-10', 'name': 'Bank holiday', 'published': '2027-01-04'}}}}
+           'calendar': {'one-offs': {'extra': {'date': '2027-05-10', 'name': 'Bank holiday',
+                                               'published': '2027-01-04'}}}}
 
 
 def years_after(day, years):

@@ -43,7 +43,8 @@ class ApartTest(unittest.TestCase):
         self.assertIn('400', cells)
 
     def test_a_totals_parts_can_be_at_any_distance(self):
-        others = [f'Contacts in zone {n},' + ','.join(str(1000 + 137 * n * n + 91 * q) for q in range(4)) for n in range(1, 50)]
+        others = [f'Contacts in zone {n},' + ','.join(str(1000 + 137 * n * n + 91 * q) for q in range(4))
+                  for n in range(1, 50)]
         for parts in ({'Police reports': 62, 'School reports': 37},
                       {f'Referrals from {name}': count for name, count in
                        (('the police', 41), ('schools', 27), ('health', 19), ('families', 12))}):

@@ -216,6 +216,7 @@ class VerbTest(unittest.TestCase):
             self.assertEqual(self.call('office', '--year', '2025-26', '--output', 'out').returncode, 0)
         self.assertEqual(json.loads((self.home / 'out-private' / 'report.json').read_text('utf-8')), self.answer()[0])
         self.assertEqual(list((self.home / 'out').glob('*.json')), [])
+        self.assertEqual((self.home / 'out-private' / 'report.json').stat().st_mode & 0o777, 0o600)
         self.assertIn('"Referrals",100,104', (self.home / 'out' / 'activity.csv').read_text('utf-8-sig'))
         self.assertFalse((self.home / 'out' / 'action_rows.csv').exists())
         self.write('figures.csv', 'Ref,Indicator,Agency,Kind,2026-27 Q1,2026-27 Q2\nI1,Referrals,Police,Number,7,8\n')
@@ -226,7 +227,8 @@ class VerbTest(unittest.TestCase):
         self.call('office', '--year', '2025-26', '--output', 'first')
         (self.home / 'first-private').rename(self.home / 'out')
         self.assertEqual(self.call('office', '--year', '2025-26', '--output', 'out/').returncode, 0)
-        self.assertEqual([(self.home / name / 'report.json').exists() for name in ('out', 'out-private')], [False, True])
+        self.assertEqual([(self.home / name / 'report.json').exists() for name in ('out', 'out-private')],
+                         [False, True])
 
     def test_json_records_and_the_finance_appendix(self):
         files = [EXAMPLES / 'stockport' / 'year-2017-18', EXAMPLES / 'stockport-2017-18' / 'fund.json']

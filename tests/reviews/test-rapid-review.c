@@ -753,9 +753,9 @@ test_returns_are_due (void)
       g_autofree char *calendar = write_calendar (record, "2026-12-22");
 
       /* A school can be named after the child. */
-      g_assert_nonnull (strstr (calendar, "20261222\r\nSUMMARY:Return from [see the record]"));
+      g_assert_nonnull (strstr (calendar, "20261222\r\nSUMMARY:Report"));
       g_assert_null (strstr (calendar, "Elm Academy"));
-      g_assert_nonnull (strstr (calendar, "SUMMARY:Done: Return from the police"));
+      g_assert_nonnull (strstr (calendar, "SUMMARY:Done: Report"));
     }
 }
 
@@ -776,7 +776,7 @@ test_agreed_actions_are_due (void)
 
   g_autofree char *calendar = write_calendar (record, "2026-12-16");
 
-  g_assert_nonnull (strstr (calendar, "SUMMARY:Agreed immediate action 2"));
+  g_assert_nonnull (strstr (calendar, "SUMMARY:Task"));
   g_assert_null (strstr (calendar, "cousins"));
 
   add (record, "immediate-action-determined", "2026-12-15",
@@ -786,7 +786,7 @@ test_agreed_actions_are_due (void)
 
   g_autofree char *with_owners = write_calendar (record, "2026-12-16");
 
-  g_assert_nonnull (strstr (with_owners, "SUMMARY:Agreed immediate action 3"));
+  g_assert_nonnull (strstr (with_owners, "SUMMARY:Task"));
   g_assert_null (strstr (with_owners, "aunt"));
   g_assert_nonnull (strstr (with_owners, "CATEGORIES:the police"));
 }

@@ -136,7 +136,8 @@ class WhatHappened(unittest.TestCase):
         for kind in 'concern', 'incident':
             with self.subTest(kind):
                 for event in list_events(diary_of(kind)['icalendar']):
-                    self.assertRegex(event, rf'\nSUMMARY:([A-Za-z ]+: )*({titles})(: .*|\\, date assumed)? \(record r\d+\)')
+                    self.assertRegex(event,
+                                     rf'\nSUMMARY:([A-Za-z ]+: )*({titles})(: .*|\\, date assumed)? \(record r\d+\)')
                     self.assertNotRegex(event, 'Timescale:|Counted from|Source:')
 
     def test_each_name_in_a_process_keeps_its_task(self):

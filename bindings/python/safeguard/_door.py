@@ -15,7 +15,7 @@ Day = Union[str, datetime.date]
 Record = Union[Mapping[str, Any], 'os.PathLike[str]']
 
 
-def _fallback(keys: Mapping[str, Any]) -> Mapping[str, bool]:
+def _fallback(keys: Mapping[str, Any]) -> Mapping[str, Any]:
     """A shortcut uses expired rules and the model, unless the caller turns either off."""
     return {'lapsed': True, 'model': keys.get('lapsed') is not False}
 
