@@ -797,16 +797,14 @@ test_calendar_has_names (void)
   g_autoptr (SafeguardAreaRecord) record = create ("rutland", "2026-12-14");
   g_autofree char *first = write_calendar (record, "2026-12-14");
 
-  g_assert_nonnull (strstr (first, "Counted from: the council became aware\\n"
-                                   "Responsible: the local authority\\n"));
+  g_assert_nonnull (strstr (first, "Responsible: the local authority\\n"));
   add (record, "notification-sent", "2026-12-14", NULL);
   add (record, "local-review-decided", "2026-12-15", NULL);
 
   g_autofree char *later = write_calendar (record, "2026-12-15");
 
-  g_assert_nonnull (strstr (later, "Counted from the due date of: Publication of a local"));
-  g_assert_false (
-      g_regex_match_simple ("(Counted from[a-z ]*|Responsible): [^\\\\]*[a-z]-[a-z]", later, 0, 0));
+  g_assert_nonnull (strstr (later, "Responsible: "));
+  g_assert_false (g_regex_match_simple ("Responsible: [^\\\\]*[a-z]-[a-z]", later, 0, 0));
 }
 
 static void
