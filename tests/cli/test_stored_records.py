@@ -51,8 +51,9 @@ class Checklist(CommandTest):
             return self.answer(*words)['summary']['steps'], ' '.join(self.text(*words, *options).split())
 
         steps, text = shown('2027-03-01')
-        self.assertEqual(['hidden' in step for step in steps], [n >= 5 for n in range(len(steps))])
-        self.assertIn(f'and {len(steps) - 5} more steps', text)
+        # The last step has a national deadline.
+        self.assertEqual(['hidden' in step for step in steps], [5 <= n < len(steps) - 1 for n in range(len(steps))])
+        self.assertIn(f'and {len(steps) - 6} more steps', text)
         for _, text in shown('2027-03-01', '--explain'), shown('2026-12-21'):
             for n in range(30):
                 self.assertIn(f'Visit home {n}.', text)

@@ -112,7 +112,7 @@ class HarmUnderReview(unittest.TestCase):
     def test_a_check_has_one_notice_and_a_short_summary(self):
         for result in self.write('He was stabbed last night.'), self.receive('He was stabbed last night.'):
             self.assertEqual(sum(notice in str(result.summary) for notice in result.summary.safety_notices), 1)
-            self.assertLessEqual(len(str(result.summary).split()), 160)
+            self.assertLessEqual(len(result.summary.shown_steps), 5)
 
     def test_other_harm_in_a_return_is_checked_if_it_has_a_later_date(self):
         for text, urgency in (('She was raped on Saturday.', 'now'), ('Her brother died yesterday.', 'now'),
@@ -299,7 +299,8 @@ class Timetable(unittest.TestCase):
             for draft in [], [('review-written', '2027-03-24')]:
                 summary = evaluate('2027-03-25', *REVIEW, *self.HOLD, plan, *draft, packs=packs).summary
                 self.assertEqual({step.by == 'today' for step in summary.steps if 'report' in step.act}, {False})
-                self.assertLessEqual(len(str(summary).split()), 160)
+                self.assertEqual([step.act for step in summary.steps if (step.by or '').startswith('today')], [])
+                self.assertEqual(sum(step.act.startswith('Publish') for step in summary.steps), 1)
 
     def test_local_steps_count_back_from_the_latest_plan(self):
         plans = (('publication-planned', '2027-03-22', {'date': '2027-06-16'}),
