@@ -223,6 +223,9 @@ try_report (Search *self)
 gboolean
 safeguard_sync_find_remnants (SafeguardSync *self, SafeguardAreaRecord *trial)
 {
+  if (!trial->kind->is_about_child)
+    return FALSE;
+
   g_autoptr (SafeguardVocabulary) words = safeguard_area_collect_danger_words (trial->area);
   g_autoptr (SafeguardFields) facts
       = safeguard_area_record_get_fields (trial, SAFEGUARD_EVENT_FACTS, NULL);
@@ -247,8 +250,6 @@ safeguard_sync_find_remnants (SafeguardSync *self, SafeguardAreaRecord *trial)
       SafeguardRow own = row->row;
 
       row->has_unread_danger = search.has_danger;
-      if (!trial->kind->is_about_child)
-        continue;
       ensure_date (self, row, last);
       if (search.has_danger && try_danger (&search))
         row->has_unread_danger = FALSE;
@@ -273,6 +274,7 @@ void
 safeguard_sync_place_rejected (SafeguardSync *self)
 {
   GPtrArray *rejected = g_ptr_array_new ();
+  g_autoptr (SafeguardVocabulary) words = NULL;
   SafeguardDayNumber last = find_last_day (self);
 
   for (guint i = 0; i < self->rows->len; i++)
@@ -281,6 +283,9 @@ safeguard_sync_place_rejected (SafeguardSync *self)
 
       if (row->event != NULL)
         continue;
+      if (words == NULL)
+        words = safeguard_area_collect_danger_words (self->record->area);
+      row->has_unread_danger = row->given != NULL && safeguard_row_has_danger (words, row->nodes);
       ensure_date (self, row, last);
       g_ptr_array_add (rejected, row);
     }

@@ -34,7 +34,7 @@ test('a record is updated from another', async () => {
 
 test('a record is fed', async () => {
   const record = (await opened).create('concern');
-  const rows = [{id: 7, type: 'child-seen', at: new Date('2026-06-01T00:00:00Z'), abuse: null}, {id: 8n, type: 'child-seen', at: null}];
+  const rows = [{id: 7, type: 'child-seen', at: new Date('2026-06-01T00:00:00Z'), abuse: null}, {id: 8n, type: 'child-seen', at: new Date('soon')}];
   assert.deepEqual(record.sync(rows, {liveFrom: '2026-06-01'}).rows.map(row => row.outcome), ['added', 'rejected']);
   assert.deepEqual(record.currentEvents.map(event => event.at), ['2026-06-01']);
   assert.deepEqual(record.sync([], {accept: ['8']}).rows.map(row => row.outcome), ['to-decide', 'retracted']);
