@@ -49,6 +49,10 @@ class Care(HistoryTest):
             moves = COUNCIL, f'placement-made {TEMPORARY}; wait {days}; became-looked-after'
             self.assertEqual(list_dates('temporary-approval', *moves), [due])
 
+    def test_a_second_period_of_care_does_not_inherit_the_carer(self):
+        self.expect('looked-after-first-visit -temporary-approval', f'{CARE} {TEMPORARY}',
+                    'wait 3; ceased-to-be-looked-after; wait 3; became-looked-after')
+
     def test_work_in_care_asks_when_care_began(self):
         for entry in 'placement-made', 'looked-after-child-visited', 'looked-after-review-held', 'facts looked-after':
             self.expect('ask-when-care-began -urgent', SEEN, entry)
