@@ -202,7 +202,7 @@ class Events(Rules):
         self.vary(says('no effect'), f'{SAFE}; rapid-review-sent; review-closed; *', {
             False: 'immediate-action-determined | rapid-review-convened | rapid-review-signed-off',
             True: 'facts-gathered'})
-        self.vary(says('no effect'), f'in salford, {DECIDED}; review-closed; *',
+        self.vary(says('no effect'), f'in salford, {DECIDED}; review-written; review-closed; *',
                   {False: 'reviewer-appointed', True: 'facts-gathered'})
 
     def test_a_sign_after_the_decision_is_a_new_concern(self):
@@ -223,7 +223,7 @@ class Events(Rules):
     def test_new_harm_undoes_a_closure_only_before_the_review_is_complete(self):
         """completes-rapid-review"""
         self.vary(state('review-closed'), f'{NOTIFIED}; *; review-closed; facts child-died',
-                  {'done': REVIEWED, 'later': 'review-undertaken'})
+                  {'done': f'{REVIEWED} stage=publication', 'later': 'review-undertaken'})
 
     def test_a_request_for_more_is_a_response_only_once_the_review_is_sent(self):
         """follows-rapid-review"""
@@ -258,8 +258,8 @@ class Events(Rules):
     def test_a_later_request_lasts_until_the_end(self):
         """ends-every-request"""
         self.vary(state('information-received'), f'{COMMISSIONED}; information-requested; *', {
-            'not-recorded': 'local-review-published | review-written; publication-withheld | review-closed',
-            'due': 'review-written | publication-withheld'})
+            'not-recorded': 'local-review-published | review-written; publication-withheld | review-written; review-closed',
+            'due': 'review-written | publication-withheld | review-closed'})
 
     def test_a_hint_of_harm_is_routine_only_once_the_cause_is_under_review(self):
         """holds-rapid-review, harm"""
