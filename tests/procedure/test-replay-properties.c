@@ -224,7 +224,8 @@ random_event (GRand *rand, const NaiveProcedure *procedure)
     event.what = NAIVE_ESCALATED;
   if (event.what == NAIVE_ESCALATED && chance (rand, 2))
     event.to = pick (rand, procedure->n_stages);
-  event.by_beta = chance (rand, 3);
+  /* One side escalates, because the naive evaluation has no rule for a joint escalation. */
+  event.by_beta = chance (rand, 3) && event.what != NAIVE_ESCALATED;
 
   return event;
 }
