@@ -109,6 +109,8 @@ static class Misuse
         Expect("a completed step", record.Evaluate().Checklist.First(item => item.Id == step.Id).EndedBy, id);
         record.Add("contact-received", new { x_row = new object[] { new DateOnly(), MidpointRounding.AwayFromZero } });
         Expect("a date and an enum", record.ToJson().Contains("[\"2026-09-04\",\"away-from-zero\"]"), true);
+        Refused("missing-key", () => record.Add("child-seen", new { at = DBNull.Value }));
+        Expect("a null date", record.Add("child-seen", new { at = (string)null }) == "", false);
         Refused("wrong-type", () => record.Add("contact-received", new { x_day = (DayOfWeek)9 }));
     }
 

@@ -116,6 +116,8 @@ final class Misuse {
         record.add("contact-received", Collections.singletonMap("at", late.toInstant()));
         expect("its instant", record.toJson().contains("2026-07-02T00:30:00+01:00"), true);
         TimeZone.setDefault(zone);
+        refused("missing-key", () -> record.add("child-seen", Collections.singletonMap("at", "")));
+        expect("a null date", record.add("child-seen", Collections.singletonMap("at", null)).isEmpty(), false);
     }
 
     public static void main(String[] arguments) throws IOException {
