@@ -286,10 +286,11 @@ relate (const Session *own, const SafeguardYearCourse *a, const Session *session
     return SEPARATE;
   *what = "whether the course was held";
   if (a->is_cancelled || b->is_cancelled)
-    return a->came > 0 && !a->is_cancelled      ? DOUBTFUL
-           : b->came > 0 && !b->is_cancelled    ? DOUBTFUL
-           : a->is_said_held || b->is_said_held ? DOUBTFUL
-                                                : SAME;
+    {
+      const SafeguardYearCourse *other = a->is_cancelled ? b : a;
+
+      return other->came > 0 || other->is_said_held ? DOUBTFUL : SAME;
+    }
   *what = "the number who attended";
   if (a->came > 0 && b->came > 0 && a->came != b->came)
     return is_apart ? SEPARATE : DOUBTFUL;
