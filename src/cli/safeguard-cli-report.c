@@ -101,7 +101,7 @@ print_questions (SafeguardPage *page, SafeguardResponse *response)
 
   if (n > 0)
     safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, "",
-                              "Guessed columns are left out of the report. Run 'safeguard year "
+                              "Figures in doubt are left out of the report. Run 'safeguard year "
                               "--check' on the same files, and answer these questions:");
   for (guint row = 0; row < MIN (n, max_shown); row++)
     {
