@@ -150,6 +150,20 @@ class OneChange(unittest.TestCase):
             with self.assertRaises(safeguard.Error):
                 record.add('note-reviewed', fields, note='e2')
 
+    def test_each_fact_has_its_own_answer(self):
+        record = create('concern')
+        record.add('facts', record_keeper='teacher', age=9)
+        record.add('note', text=f'{HIT} She has an unexplained bruise.')
+        record.add('note-reviewed', note='e2', child_told='confirmed', unexplained_injury='confirmed')
+        CHANGES['retracted'](record)
+        answer(record, 'rejected')
+        self.assertIn(CHECK, tasks(record))
+        answer(record, 'confirmed', 'unexplained-injury')
+        self.assertEqual({'refer', CHECK} & tasks(record), {'refer'})
+        referral = record.document('referral', 'html').decode().lower()
+        self.assertIn('injury', referral)
+        self.assertNotIn('disclosure by the child', referral)
+
     def test_danger_stays_first_and_the_summary_still_asks(self):
         record = create('concern')
         record.add('facts', record_keeper='teacher', age=9)
