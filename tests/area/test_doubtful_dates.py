@@ -43,8 +43,9 @@ class LastYear(unittest.TestCase):
             self.assertEqual(questions(make('concern', RECEIVED, note(day))), (expected, expected), day)
 
     def test_other_kinds_ask_too(self):
-        for kind, *entries in [('incident', ('authority-aware', '2027-01-04'), ('facts', '2026-01-05', {'in-area': True})),
-                               ('risk', ('raised', '2027-01-04', {'what': 'Late audits'}), ('reviewed', '2026-01-20'))]:
+        for kind, *entries in [
+                ('incident', ('authority-aware', '2027-01-04'), ('facts', '2026-01-05', {'in-area': True})),
+                ('risk', ('raised', '2027-01-04', {'what': 'Late audits'}), ('reviewed', '2026-01-20'))]:
             self.assertEqual(questions(make(kind, *entries))[1], 1, kind)
 
     def test_history_is_not_questioned(self):

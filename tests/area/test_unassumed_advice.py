@@ -25,14 +25,15 @@ class Disputes(unittest.TestCase):
     HELP = 'help for the child'
 
     def test_a_conference_may_have_made_no_plan(self):
-        result = dispute('school', 'local-authority', area='leeds', about='the conference decided not to make a protection plan').evaluate()
+        about = 'the conference decided not to make a protection plan'
+        result = dispute('school', 'local-authority', area='leeds', about=about).evaluate()
         self.assertIn('decision stands', result.dispute.goes_to)
         self.assertNotIn('plan continues', result.summary.to_text())
 
     def test_a_schools_dispute_about_money_may_be_about_one_child(self):
         record = dispute('school', 'local-authority', about='Money')
         ruling = record.evaluate().dispute
-        self.assertEqual((ruling.kind, [question.fact for question in ruling.questions]), ('between-partners', ['kind']))
+        self.assertEqual((ruling.kind, [one.fact for one in ruling.questions]), ('between-partners', ['kind']))
         self.assertIn(self.HELP, record.evaluate().summary.to_text())
         self.assertIn(self.HELP, record.document('escalation', 'html').decode().lower())
 
@@ -83,13 +84,15 @@ class CareBoard(unittest.TestCase):
 
     def test_either_name_is_the_same_payer(self):
         for payer in 'the clinical commissioning group', 'CCG', 'the integrated care board':
-            self.assertEqual(self.partners('stockport', '2022-08-01', payer), self.partners('stockport', '2022-08-01'), payer)
+            self.assertEqual(self.partners('stockport', '2022-08-01', payer),
+                             self.partners('stockport', '2022-08-01'), payer)
 
 
 class MissedYears(unittest.TestCase):
     def test_one_notice_counts_them(self):
         # The yearly report is due on each 30 September.
-        for now, counts in {'2025-10-01': [], '2026-09-30': [], '2026-10-01': ['2 years'], '2027-10-01': ['3 years']}.items():
+        expected = {'2025-10-01': [], '2026-09-30': [], '2026-10-01': ['2 years'], '2027-10-01': ['3 years']}
+        for now, counts in expected.items():
             record = safeguard.Area.open('leeds', now=now).create('partnership')
             record.add('duty-done', duty='yearly-report', at='2024-09-20')
             notices = [notice for notice in record.evaluate().summary.notices if 'in a row' in notice]

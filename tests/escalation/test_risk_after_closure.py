@@ -30,7 +30,8 @@ class Closure(unittest.TestCase):
             self.assertEqual((result.status, find(result).state, find(result).urgency), ('open', 'due', urgency), steps)
 
     def test_a_closure_that_shows_action_asks_nothing(self):
-        for steps in [('resolved decision=changed',), ('resolved outcome=Visited',), ('escalated to=model-senior-managers', 'resolved'),
+        for steps in [('resolved decision=changed',), ('resolved outcome=Visited',),
+                      ('escalated to=model-senior-managers', 'resolved'),
                       ('resolved decision=upheld', 'reopened', 'resolved decision=changed')]:
             result = evaluate(*steps)
             self.assertEqual((result.status, find(result).state), ('closed', 'not-needed'), steps)

@@ -337,7 +337,8 @@ class EarlierHarm(HistoryTest):
         self.expect(f'-{self.ASK}', self.ACCIDENT, 'wait 100; facts abuse; tick open-incident; wait 300; facts abuse')
         self.expect(f'open-incident -{self.ASK}', self.ACCIDENT, 'wait 400; facts abuse child-seriously-harmed')
         self.expect(f'-{self.ASK}', self.ACCIDENT, 'wait 400; facts neglect')
-        self.expect(f'-{self.ASK}', f'{COUNCIL} child-seriously-harmed; notification-sent; {self.WORK}', 'wait 400; facts abuse')
+        self.expect(f'-{self.ASK}', f'{COUNCIL} child-seriously-harmed; notification-sent; {self.WORK}',
+                    'wait 400; facts abuse')
         self.expect(f'-{self.ASK}', f'{COUNCIL} significant-welfare-concern; {self.WORK}', 'wait 400; facts abuse')
 
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Work that an incident's paperwork must not end: the check on other children, a late notification and a local review."""
+"""Work that an incident's paperwork must not end, such as the check on other children."""
 import unittest
 from datetime import date, timedelta
 
@@ -48,7 +48,8 @@ class OtherChildren(unittest.TestCase):
 
     def test_it_gives_way_to_the_check_itself(self):
         result = evaluate(*SENT, 1, 'step-reopened step=immediate-action-done/other-children')
-        self.assertEqual([find(result, name).state for name in (CHECK, 'immediate-action-done/other-children')], ['not-needed', 'due'])
+        self.assertEqual([find(result, name).state for name in (CHECK, 'immediate-action-done/other-children')],
+                         ['not-needed', 'due'])
 
     def test_closing_early_makes_it_urgent_and_keeps_the_duty_in_the_headline(self):
         # 5 working days from 2 March, and 15 from 3 March.
@@ -89,11 +90,12 @@ class DecisionAgainstTheFacts(unittest.TestCase):
 class Closing(unittest.TestCase):
     def test_it_waits_for_the_report(self):
         result = evaluate(*LOCAL, 9, 'review-closed')
-        self.assertEqual([find(result, name).state for name in ('local-review-commissioned', 'reviewer-checked', 'review-closed')],
-                         ['due', 'due', 'later'])
+        names = 'local-review-commissioned', 'reviewer-checked', 'review-closed'
+        self.assertEqual([find(result, name).state for name in names], ['due', 'due', 'later'])
 
     def test_it_does_not_wait_for_a_report_that_is_written_or_not_needed(self):
-        for event in 'review-written', 'no-review-decided', 'national-review-decided', 'panel-answered outcome=national-review':
+        for event in ('review-written', 'no-review-decided', 'national-review-decided',
+                      'panel-answered outcome=national-review'):
             for steps in (event, 'review-closed'), ('review-closed', 1, event):
                 result = evaluate(*LOCAL, 30, *steps)
                 self.assertEqual(find(result, 'review-closed').state, 'done', steps)

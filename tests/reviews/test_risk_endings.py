@@ -32,8 +32,10 @@ class Endings(unittest.TestCase):
                 (danger(), ENDED),
                 (danger(child='Zoë "A"'), ('facts', '26', {'child': 'B', 'child-seriously-harmed': True}), ENDED),
                 (danger(child='A'), danger(child='a'), ENDED),
-                (danger(child='A'), danger(child='B'), ('facts', '27', {'child': 'A', 'immediate-danger': False}), ENDED),
-                (('note', '26', {'text': NOTE, 'child': 'A'}), ('note-reviewed', '26', {'note': 'e3', 'immediate-danger': 'confirmed'}), ENDED),
+                (danger(child='A'), danger(child='B'),
+                 ('facts', '27', {'child': 'A', 'immediate-danger': False}), ENDED),
+                (('note', '26', {'text': NOTE, 'child': 'A'}),
+                 ('note-reviewed', '26', {'note': 'e3', 'immediate-danger': 'confirmed'}), ENDED),
                 (danger(), ('immediate-risk', '26'), ENDED, ENDED)]:
             with self.subTest(entries):
                 self.assertTrue(has_alarm(make(*entries[:-1])))

@@ -258,7 +258,8 @@ class Events(Rules):
     def test_a_later_request_lasts_until_the_end(self):
         """ends-every-request"""
         self.vary(state('information-received'), f'{COMMISSIONED}; information-requested; *', {
-            'not-recorded': 'local-review-published | review-written; publication-withheld | review-written; review-closed',
+            'not-recorded': 'local-review-published | review-written; publication-withheld | '
+                            'review-written; review-closed',
             'due': 'review-written | publication-withheld | review-closed'})
 
     def test_a_hint_of_harm_is_routine_only_once_the_cause_is_under_review(self):
