@@ -53,7 +53,7 @@ class Referrals(unittest.TestCase):
         record, counts = concern('social-worker', additional_need=True), []
         for event in 'referral-received', REFUSED, ACCEPTED, 'assessment-started':
             record.add(event)
-            counts.append(sum("'assessment-started'" in notice for notice in record.evaluate().summary.notices))
+            counts.append(sum("'Assessment started'" in notice for notice in record.evaluate().summary.notices))
         self.assertEqual((counts, record.evaluate().status), ([0, 0, 1, 0], 'open'))
 
     def test_that_notice_lasts_only_while_the_acceptance_has_no_effect(self):
@@ -65,7 +65,7 @@ class Referrals(unittest.TestCase):
             for event in 'referral-received', REFUSED, *events:
                 record.add(event)
             notices = record.evaluate().summary.notices
-            self.assertEqual(sum("'assessment-started'" in notice for notice in notices), expected, events)
+            self.assertEqual(sum("'Assessment started'" in notice for notice in notices), expected, events)
 
     def test_the_first_offer_leaves_the_decision_to_accept_or_challenge(self):
         self.record.add(list_offers(self.record, 'referral-declined')[0])

@@ -67,7 +67,7 @@ class SeeingTheChild(unittest.TestCase):
 
     def test_a_notice_asks_for_the_keeper_only_if_that_would_give_dates(self):
         def asks(moves):
-            return any('record-keeper' in notice for notice in play(moves).result.summary.notices)
+            return any('whoever keeps it' in notice for notice in play(moves).result.summary.notices)
 
         unnamed = f'facts age=9 {WELFARE}; {ACCEPTED}'
         self.assertTrue(asks(unnamed))

@@ -45,7 +45,7 @@ class Outcome(unittest.TestCase):
 
     def test_a_missing_outcome_names_the_entry_unless_there_is_harm(self):
         def has_hint(*moves):
-            return any('conference-not-required' in notice for notice in notices(play(*moves)))
+            return any('Conference not required' in notice for notice in notices(play(*moves)))
 
         self.assertTrue(has_hint(ENQUIRY, DONE))
         for moves in (YES, NO, f'{DONE}; facts sexual-abuse', f'{DONE}; initial-conference-held',
@@ -79,7 +79,7 @@ class SecondEnquiry(unittest.TestCase):
             with self.subTest(moves):
                 case = play(ENQUIRY, moves)
                 self.assertEqual(case.view.steps & {'section-47-enquiry', 'initial-conference'}, {'initial-conference'})
-                self.assertTrue(any('conference-not-required' in notice for notice in notices(case)))
+                self.assertTrue(any('Conference not required' in notice for notice in notices(case)))
 
     def test_the_same_enquiry_can_change_its_outcome(self):
         for between in ('judgement level=4 by=social_worker reason=Substantiated',

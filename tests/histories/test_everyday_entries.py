@@ -183,7 +183,7 @@ class EntriesThatDoNotCount(unittest.TestCase):
                                'wait 10': False, f'child-seen; wait 10; {visit}': False, f'{visit}; wait 50': False,
                                f'{visit}; wait 20; child-seen; wait 30': True,
                                'child-seen id=s; wait 10; retract s': False}.items():
-            self.assertEqual(has_notice(start.then(moves), visit), is_told, moves)
+            self.assertEqual(has_notice(start.then(moves), 'statutory visit'), is_told, moves)
 
 
 if __name__ == '__main__':

@@ -123,7 +123,7 @@ class PassedToEarlyHelp(unittest.TestCase):
     PASSED = 'facts young-carer; referral-received; early-help-began'
 
     def names_the_entry(self, case):
-        return any('no-further-action' in notice for notice in case.result.summary.notices)
+        return any('No further action' in notice for notice in case.result.summary.notices)
 
     def test_the_summary_names_the_entry_that_ends_the_assessment(self):
         case = play(WORKER, self.PASSED, 'wait 70')

@@ -247,13 +247,13 @@ class Notices(unittest.TestCase):
         refused = f'no-further-action {APPROVED}'
         in_need = f'{WORKER}; {REFERRAL}; child-seen; assessment-completed; child-in-need-plan-began; wait 9'
         for case, words, entry in (
-                (play(in_need, 'facts id=r neglect; wait 1; child-in-need-review-held'), "'covers'", decided),
-                (play(WORKER, 'contact-received; facts id=r neglect', decided), "'no-further-action'",
+                (play(in_need, 'facts id=r neglect; wait 1; child-in-need-review-held'), 'covers this report', decided),
+                (play(WORKER, 'contact-received; facts id=r neglect', decided), "'No further action'",
                  'no-further-action'),
                 (on_one_day(WORKER, f'facts neglect; {refused}; referral-received; facts domestic-abuse'),
                  'record it again', refused),
                 (play(LEAD, 'facts id=r abuse; referral-sent; referral-decided; wait 30; case-closed'),
-                 "'warning-lifted'", f'{decided} warning-lifted by=social_worker')):
+                 'lifts it', f'{decided} warning-lifted by=social_worker')):
             with self.subTest(str(case)):
                 [notice] = [notice for notice in case.result.summary.notices if words in notice]
                 self.assertNotIn(notice, case.then(entry).result.summary.notices)

@@ -115,7 +115,7 @@ class AcceptedAfterRefusal(unittest.TestCase):
 
     def names_assessment(self, entries):
         notices = play(f'{self.REFUSED}; {entries}').result.summary.notices
-        return any('assessment-started' in notice for notice in notices)
+        return any('Assessment started' in notice for notice in notices)
 
     def test_the_notice_is_given_during_early_help(self):
         self.assertTrue(self.names_assessment('referral-decided'))

@@ -285,7 +285,7 @@ class ChangedAnswer(unittest.TestCase):
         return record
 
     def names_decision(self, result):
-        return any('criteria-not-met' in notice for notice in result.summary.notices)
+        return any('criteria were not met' in notice for notice in result.summary.notices)
 
     def test_the_summary_names_the_decision_but_never_offers_it(self):
         for later in self.ABUSE, 'non-accidental-injury':
