@@ -139,12 +139,9 @@ task('a serious incident, and again a week later', () => pages, async ({open, ch
   const report = await wordText(page, 'Save: Rapid review report');
   for (const part of [/18 Jan(uary)? 2027/, /Two calls to the home in October\./, /Elm Academy/])
     assert.match(report, part);
+  // A calendar gives only the kind of work.
   const dates = await calendar(page);
-  // A school can be named after the child, so a calendar leaves its name out.
-  const RETURN = 'Return from [see the record]';
-  assert.deepEqual([dates['Rapid review'], dates[RETURN], dates['Suggested: Hold the rapid review panel meeting']],
-    ['20270118', '20261230', '20270113']);
-  assert.deepEqual(Object.keys(dates).filter(title => title.startsWith('Return from')), [RETURN]);
+  assert.deepEqual([dates.Review, dates.Report, dates['Suggested: Meeting']], ['20270118', '20261230', '20270113']);
 });
 
 const olderFile = answers => JSON.stringify({'safeguard-page': 1, version: '1.3.0', screen: 'incident', saved: '2026-12-24T05:40',

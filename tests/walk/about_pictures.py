@@ -115,7 +115,18 @@ def the_picture_of_a_list_has_its_counts(history: History) -> Faults:
         yield 'rows', f'{n_rows} for {counts}'
 
 
-@invariant('concern', 'incident', 'dispute', 'meeting', 'audit', 'risk')
+@invariant('concern', 'incident')
+def an_open_tasks_date_is_never_only_cancelled(history: History) -> Faults:
+    """These calendars do not name their tasks, so an event is found by its date."""
+    events = history.diary['icalendar'].replace('\r\n ', '').split('BEGIN:VEVENT')[1:]
+    for item in history.result.checklist:
+        day = f'DTSTART;VALUE=DATE:{item.due:%Y%m%d}' if item.state in OPEN and item.due else None
+        on_the_day = [event for event in events if day and day in event]
+        if on_the_day and all('SUMMARY:No longer due' in event for event in on_the_day):
+            yield without_numbers(item.id), str(item.due)
+
+
+@invariant('dispute', 'meeting', 'audit', 'risk')
 def an_open_task_is_never_called_no_longer_due(history: History) -> Faults:
     titles = re.findall(r'\nSUMMARY:([^\r]*) \(record R1\)', history.diary['icalendar'].replace('\r\n ', ''))
     names = [title.replace('Suggested: ', '').replace('\\,', ',') for title in titles]

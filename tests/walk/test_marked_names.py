@@ -140,6 +140,12 @@ class WhatHappened(unittest.TestCase):
                                      rf'\nSUMMARY:([A-Za-z ]+: )*({titles})(: .*|\\, date assumed)? \(record r\d+\)')
                     self.assertNotRegex(event, 'Timescale:|Counted from|Source:')
 
+    def test_an_action_keeps_its_reference(self):
+        for kind in 'concern', 'incident':
+            record = start(kind)
+            record.add('action-agreed', action='A1', what=f'Call {NAME}', owner='police', due='2026-10-20')
+            self.assertIn('SUMMARY:Action A1 (record r1)', ask_diary([json.loads(record.to_json())])['icalendar'])
+
     def test_each_name_in_a_process_keeps_its_task(self):
         record = start('process', 'sibling-visits')
         record.add('children-listed', at=str(DAY), children=f'{NAME}; Yorick Quillon')
