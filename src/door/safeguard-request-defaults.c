@@ -30,6 +30,15 @@ has_due_dates (const char *verb)
   return safeguard_request_type_find_kind (verb) != NULL || g_strv_contains (others, verb);
 }
 
+/* A period's duties are planned from its start, and not from today. */
+static gboolean
+asks_for_period (const SafeguardRequest *request)
+{
+  return g_str_equal (request->verb, "duties")
+         && (safeguard_node_get (request->root, "from") != NULL
+             || safeguard_node_get (request->root, "to") != NULL);
+}
+
 /* Without a time, nothing would ever be overdue. */
 static void
 choose_time (SafeguardRequest *request)
@@ -37,6 +46,7 @@ choose_time (SafeguardRequest *request)
   SafeguardMoment now;
 
   if (request->at.day != 0 || request->on != 0 || !has_due_dates (request->verb)
+      || asks_for_period (request)
       || !safeguard_node_as_moment (safeguard_node_get (request->root, "today"), request->log,
                                     &now))
     return;
