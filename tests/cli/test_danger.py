@@ -118,7 +118,7 @@ class DangerTest(CommandTest):
                 self.assertEqual(status, 0)
                 self.assertIn(said, out.split('Child protection')[0])
                 self.assertIn('This answer uses the national rules', out)
-                status, out, _ = self.assess(f'{{{DANGER}}}', *options, '--json')
+                status, out, _ = self.assess(f'{{{DANGER}}}', *options, '--json', '--no-model')
                 refused = json.loads(out)
                 self.assertEqual((status, set(refused)), (1, {'error', 'danger', 'in_part'} & set(refused)))
                 status, out, _ = self.assess(f'{{{DANGER}}}', *options, '--json', '--lapsed')

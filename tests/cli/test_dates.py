@@ -56,7 +56,7 @@ class DatesTest(CommandTest):
                 ruling = self.answer('due', '--policy', 'england', '--clock', clock,
                                      '--from', start, *known(known_on))
                 self.assertEqual(ruling['clocks'][0]['due'], due)
-                self.assertIsNone(ruling['clocks'][0]['state'])
+                self.assertIsNotNone(ruling['clocks'][0]['state'])
 
     def test_a_clock_goes_by_what_people_call_it(self):
         for word, clock in (

@@ -167,7 +167,7 @@ class WellbeingAct(CommandTest):
         for day, added in (('2027-01-30', []), ('2027-01-31', ['england-2027-education']),
                            ('2027-03-31', ['england-2027-education']),
                            ('2027-04-01', ['england-2027-education', 'england-2027-teams'])):
-            layers = self.answer('due', 'rapid-review', day)['policy']['layers']
+            layers = self.answer('due', 'rapid-review', day, '--no-model')['policy']['layers']
             self.assertEqual(layers[layers.index('england-2026') + 1:], added)
 
     def test_team_is_a_body_from_april(self):

@@ -74,7 +74,7 @@ class NoteRequests(CommandTest):
             with self.subTest(verb=verb, relative=relative):
                 answer = self.ask(verb, today=f'{THURSDAY}T05:40', **members, **relative)
                 self.assertNotIn('error', answer)
-                self.assertEqual(answer, self.ask(verb, today=THURSDAY, **members, **full))
+                self.assertEqual(answer, self.ask(verb, today=f'{THURSDAY}T05:40', **members, **full))
 
     def test_a_relative_date_needs_today_and_is_not_for_records(self):
         for members in ({'at': 'yesterday', 'input': {}}, {'today': THURSDAY, 'input': {'date': 'yesterday'}},

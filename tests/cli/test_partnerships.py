@@ -199,7 +199,7 @@ class Inherited(Partnership):
         self.assertEqual(due, '2024-06-10')
         self.assertEqual(answer['policy']['layers'],
                          ['bank-holidays-england-and-wales', 'england-duties', 'england-time-limits',
-                          'england-incidents', 'england-2023',
+                          'england-incidents', 'england-2023', 'model-2026',
                           'aldwater-2021', 'thornholm-2024'])
         carried = [finding for finding in answer['findings'] if finding['code'] == 'rules-carried-over']
         self.assertEqual([finding['args']['other'] for finding in carried], ['aldwater-2021'])

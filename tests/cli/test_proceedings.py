@@ -278,12 +278,12 @@ class ProceedingsTest(CommandTest):
         self.assertIn('then Make sure the report is written', ' '.join(' '.join(lines).split()))
 
     def test_text_speaks_for_today(self):
-        """Without --at a person asks about now, and a program about the record as a whole."""
+        """Without --at, people and programs both ask about now."""
         aware = {'id': 'r-1', 'events': NOTIFIED[:1]}
         self.assertRegex(self.show('review', aware), r'today, as it was due on Mon 14 Oct 2019')
         answer = self.answer('review', '--policy', 'stockport', '-',
                              given=json.dumps(aware).encode())
-        self.assertIsNone(answer['at'])
+        self.assertIn('overdue', [clock['state'] for clock in answer['clocks']])
 
     def test_an_incident_says_who_notifies_whom_by_when(self):
         incident = {'aware': {'local-authority': '2026-01-05'},

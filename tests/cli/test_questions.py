@@ -40,7 +40,7 @@ class TypedTest(CommandTest):
 
     def judge(self, name, verb, record):
         self.file('record.json', json.dumps(record))
-        return self.answer(verb, '--packs', name, '--policy', name[:-len('-2027.yaml')],
+        return self.answer(verb, '--no-model', '--packs', name, '--policy', name[:-len('-2027.yaml')],
                            '--at', '2027-06-08T12:00', 'record.json')
 
     def files(self):

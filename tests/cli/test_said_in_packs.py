@@ -56,7 +56,7 @@ escalation:
 ''')
         self.file('d.json', json.dumps({'id': 'd', 'kind': 'between-partners',
                                         'events': [{'type': 'raised', 'at': '2027-05-04'}]}))
-        clocks = self.answer('dispute', *TOWN, '--at', '2027-05-05T09:00', 'd.json')['clocks']
+        clocks = self.answer('dispute', *TOWN, '--at', '2027-05-05T09:00', '--no-model', 'd.json')['clocks']
         self.assertEqual([(clock['id'], clock['due']) for clock in clocks], [('report', '2027-05-07')])
 
     def test_it_is_counted_on_the_way_of_a_child(self):

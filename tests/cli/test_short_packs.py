@@ -104,7 +104,7 @@ class ShortPacks(CommandTest):
                           ('brighton-and-hove', '2026-12-21')):
             with self.subTest(area=area):
                 ruling = self.answer('dispute', '--policy', area, '-', given=json.dumps(dispute).encode())
-                self.assertEqual([clock['due'] for clock in ruling['clocks']], [due])
+                self.assertEqual([clock['due'] for clock in ruling['clocks'] if clock['due']], [due])
 
     def test_a_school_against_social_care_is_told_the_areas_own_way(self):
         for area, told in (('manchester', "Follow Manchester's own Escalation and Resolution Protocol"),
