@@ -64,9 +64,9 @@ safeguard_audit_trail_new (SafeguardResult *result)
   self->amendments = g_array_new (FALSE, FALSE, sizeof (SafeguardAmendment));
   self->entries = g_ptr_array_new_with_free_func (g_free);
   self->by_id = g_hash_table_new (g_str_hash, g_str_equal);
-  for (guint i = 0; i < result->stored->len; i++)
+  for (guint i = 0; i < result->log->len; i++)
     {
-      SafeguardEvent *event = result->stored->pdata[i];
+      SafeguardEvent *event = result->log->pdata[i];
       const char *corrects = safeguard_event_peek_particular (event, SAFEGUARD_FIELD_CORRECTS);
 
       if (safeguard_event_is_erasure (event))

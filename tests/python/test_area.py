@@ -474,6 +474,15 @@ class ChecklistTest(unittest.TestCase):
     def test_a_record_is_fed(self):
         record, rows = LEEDS.create('concern'), [{'id': 'r1', 'type': 'referral-received', 'at': '2026-12-01'}]
         self.assertEqual(record.sync(json.dumps(rows), None).rows[0]['outcome'], 'added')
+        rows += [{'id': 2, 'type': 'child-seen', 'at': datetime.date(2026, 12, 2), 'abuse': None, 'sequence': 1.0},
+                 {'id': 3, 'type': 'child-seen', 'at': None}]
+        self.assertEqual([row['outcome'] for row in record.sync(rows, live_from=datetime.date(2026, 12, 1)).rows],
+                         ['left', 'added', 'rejected'])
+
+    def test_rows_that_cannot_be_read_still_report_danger(self):
+        with self.assertRaises(GLib.Error) as raised:
+            LEEDS.create('concern').sync('[{"id": "a", "type": "facts", "immediate-danger": "yes"}, {"id', None)
+        self.assertIn('999', raised.exception.message.splitlines()[0])
 
     def test_the_year_and_the_report_take_records(self):
         record = make_incident('2026-06-01')
