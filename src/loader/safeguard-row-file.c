@@ -78,6 +78,7 @@ static gboolean
 read_names (Table *self, const SafeguardExtract *extract, guint position, GError **error)
 {
   const SafeguardExtractRow *row = safeguard_extract_get_row (extract, position);
+  const SafeguardPlace place = {safeguard_extract_get_name (extract), row->line};
   g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
 
   for (guint i = 0; i < row->n_held; i++)
@@ -87,11 +88,9 @@ read_names (Table *self, const SafeguardExtract *extract, guint position, GError
       g_ptr_array_add (self->names, name);
       if (*name == '\0' || g_hash_table_add (seen, name))
         continue;
-      safeguard_error_set_with_remedy (
-          error, SAFEGUARD_ERROR_DUPLICATE_KEY,
-          &(SafeguardPlace){safeguard_extract_get_name (extract), row->line},
-          "Give each column its own heading.", "column %u has the same heading as an earlier one",
-          i + 1);
+      safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_DUPLICATE_KEY, &place,
+                                       "Give each column its own heading.",
+                                       "column %u has the same heading as an earlier one", i + 1);
       return FALSE;
     }
 
