@@ -24,14 +24,33 @@ typedef struct
   GPtrArray *omitted; /* the ids of the fed records that the file does not have */
   char *live_from;    /* for a new record; or NULL */
 
+  /* A record that would lose rows waits until the whole file has been counted. */
+  GPtrArray *waiting;       /* of Waiting; NULL once they are being synced */
+  guint n_found, n_missing; /* of the rows that the folder has */
+  gboolean keeps_missing;
+
   guint n_created, n_changed, n_unchanged;
   GPtrArray *in_danger, *assumed; /* ids of records */
   SafeguardJson *report;          /* its list of problems is open */
 } Run;
 
+typedef struct
+{
+  const char *id;
+  char *text;
+} Waiting;
+
+static void
+free_waiting (gpointer data)
+{
+  g_free (((Waiting *)data)->text);
+  g_free (data);
+}
+
 static void
 clear_run (Run *self)
 {
+  g_clear_pointer (&self->waiting, g_ptr_array_unref);
   safeguard_row_file_clear (&self->file);
   g_hash_table_unref (self->paths);
   g_ptr_array_unref (self->omitted);
@@ -64,6 +83,12 @@ is_of_feed (const Run *self, SafeguardAreaRecord *record)
                          safeguard_area_get_id (self->options->area));
 }
 
+static gboolean
+is_accepted (const Run *self, const char *id)
+{
+  return self->options->accepted != NULL && g_strv_contains (self->options->accepted, id);
+}
+
 /* A record may have been renamed or moved to a subfolder. Any other file is not the feed's. */
 static void
 identify_file (Run *self, const char *path)
@@ -74,9 +99,18 @@ identify_file (Run *self, const char *path)
   if (!is_of_feed (self, record) || g_hash_table_contains (self->paths, record->id))
     return;
   g_hash_table_insert (self->paths, g_strdup (record->id), g_strdup (path));
-  if (!g_hash_table_contains (self->file.by_id, record->id)
-      && safeguard_area_record_is_fed (record))
-    g_ptr_array_add (self->omitted, g_strdup (record->id));
+  if (g_hash_table_contains (self->file.by_id, record->id)
+      || !safeguard_area_record_is_fed (record))
+    return;
+  g_ptr_array_add (self->omitted, g_strdup (record->id));
+  if (is_accepted (self, record->id))
+    return;
+
+  g_auto (SafeguardFeedLog) log = {NULL};
+
+  safeguard_feed_log_init (&log, SAFEGUARD_RECORD (record)->events);
+  for (guint i = 1; i <= log.n_rows; i++)
+    self->n_missing += log.rows[i].is_current;
 }
 
 static void
@@ -176,10 +210,11 @@ report_strays (Run *self)
     }
 }
 
-static void
+/* Returns whether any row has a problem. */
+static gboolean
 report_rows (Run *self, const char *id, SafeguardTable *table)
 {
-  gboolean is_assumed = FALSE;
+  gboolean is_assumed = FALSE, has_problem = FALSE;
 
   for (guint row = 0; row < safeguard_table_get_n_rows (table); row++)
     {
@@ -189,15 +224,18 @@ report_rows (Run *self, const char *id, SafeguardTable *table)
       is_assumed |= g_strcmp0 (why, "order-assumed") == 0;
       if (!g_str_equal (outcome, "rejected") && !g_str_equal (outcome, "to-decide"))
         continue;
+      has_problem = TRUE;
       begin_problem (self, id, safeguard_table_get_text (table, row, SAFEGUARD_SYNC_COLUMN_ROW),
                      outcome);
       end_problem (self, why, safeguard_table_get_text (table, row, SAFEGUARD_SYNC_COLUMN_PROBLEM));
     }
   if (is_assumed)
     g_ptr_array_add (self->assumed, g_strdup (id));
+
+  return has_problem;
 }
 
-/* Only the list of what is due checks the records that have not changed. */
+/* Only the list of what is due checks the records with no change and no problem. */
 static void
 report_danger (Run *self, SafeguardAreaRecord *record)
 {
@@ -227,12 +265,6 @@ write_options (gpointer options, SafeguardJson *json)
   safeguard_json_end_object (json);
 }
 
-static gboolean
-is_accepted (const Run *self, const char *id)
-{
-  return self->options->accepted != NULL && g_strv_contains (self->options->accepted, id);
-}
-
 static SafeguardTable *
 sync_rows (const Run *self, SafeguardAreaRecord *record, const char *text, GError **error)
 {
@@ -244,11 +276,10 @@ sync_rows (const Run *self, SafeguardAreaRecord *record, const char *text, GErro
   g_autoptr (SafeguardDocument) rows
       = fields != NULL ? safeguard_document_read_record ("rows", text, strlen (text), error) : NULL;
 
-  /* A line with no record may be any record's row. */
   return rows != NULL ? safeguard_area_record_sync_node (
              record, safeguard_document_get_root (rows), safeguard_document_get_root (fields),
              is_accepted (self, record->id) ? SAFEGUARD_MISSING_RETRACTED
-             : self->file.strays->len > 0   ? SAFEGUARD_MISSING_KEPT
+             : self->keeps_missing          ? SAFEGUARD_MISSING_KEPT
                                             : SAFEGUARD_MISSING_USUAL,
              error)
                       : NULL;
@@ -272,6 +303,27 @@ open_record (const Run *self, const char *id, const char *path, GError **error)
   return NULL;
 }
 
+/* Returns whether any row was retracted. */
+static gboolean
+count_rows (Run *self, SafeguardTable *table)
+{
+  gboolean has_retracted = FALSE;
+
+  for (guint row = 0; row < safeguard_table_get_n_rows (table); row++)
+    {
+      const char *outcome = safeguard_table_get_text (table, row, SAFEGUARD_SYNC_COLUMN_OUTCOME);
+      gboolean is_retracted = g_str_equal (outcome, "retracted");
+
+      has_retracted |= is_retracted;
+      if (is_retracted || g_str_equal (outcome, "to-decide"))
+        self->n_missing++;
+      else if (!g_str_equal (outcome, "added") && !g_str_equal (outcome, "restored"))
+        self->n_found++;
+    }
+
+  return has_retracted;
+}
+
 static gboolean
 update_record (Run *self, const char *id, const char *text, GError **error)
 {
@@ -283,14 +335,19 @@ update_record (Run *self, const char *id, const char *text, GError **error)
 
   if (table == NULL)
     return FALSE;
+  if (self->waiting != NULL && !is_accepted (self, id) && count_rows (self, table))
+    {
+      g_ptr_array_add (self->waiting,
+                       g_memdup2 (&(Waiting){id, g_strdup (text)}, sizeof (Waiting)));
+      return TRUE;
+    }
 
   gboolean is_changed = safeguard_area_record_get_revision (record) > revision;
 
   if (is_changed && !safeguard_area_record_save (record, path, error))
     return FALSE;
   ++*(found == NULL ? &self->n_created : is_changed ? &self->n_changed : &self->n_unchanged);
-  report_rows (self, id, table);
-  if (is_changed)
+  if (report_rows (self, id, table) || is_changed)
     report_danger (self, record);
 
   return TRUE;
@@ -376,11 +433,35 @@ add_danger_in_rows (Run *self, GError **error)
     }
 }
 
+/* A file that was cut short can still have most of the rows of some records. */
+static void
+sync_waiting (Run *self)
+{
+  g_autoptr (GPtrArray) waiting = g_steal_pointer (&self->waiting);
+
+  if (waiting->len > 0 && self->n_missing > MAX (self->n_found, 1))
+    {
+      self->keeps_missing = TRUE;
+      begin_problem (self, NULL, NULL, "to-decide");
+      end_problem (self, "missing",
+                   "the file lacks over half of the folder's rows, so none was retracted. Export "
+                   "it again, or move the records that it no longer covers to another folder.");
+    }
+  for (guint i = 0; i < waiting->len; i++)
+    {
+      const Waiting *record = waiting->pdata[i];
+
+      sync_record (self, record->id, record->text, FALSE);
+    }
+}
+
 static void
 sync_all (Run *self)
 {
   const GPtrArray *records = self->file.records;
 
+  /* A line with no record may be any record's row. */
+  self->keeps_missing = self->file.strays->len > 0;
   report_strays (self);
   for (guint i = 0; i < records->len; i++)
     {
@@ -391,6 +472,7 @@ sync_all (Run *self)
       if (self->options->progress != NULL)
         self->options->progress (i + 1, records->len, NULL);
     }
+  sync_waiting (self);
   for (guint i = self->omitted->len; i-- > 0;)
     if (is_accepted (self, self->omitted->pdata[i]))
       {
@@ -416,6 +498,7 @@ safeguard_folder_sync (const SafeguardFolderSync *options, GError **error)
   g_auto (Run) self = {.options = options,
                        .paths = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free),
                        .omitted = g_ptr_array_new_with_free_func (g_free),
+                       .waiting = g_ptr_array_new_with_free_func (free_waiting),
                        .in_danger = g_ptr_array_new_with_free_func (g_free),
                        .assumed = g_ptr_array_new_with_free_func (g_free),
                        .report = safeguard_json_new_line ()};
