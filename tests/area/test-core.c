@@ -403,7 +403,7 @@ test_damaged (void)
       {"", SAFEGUARD_ERROR_EMPTY_DOCUMENT, ""},
       {HEAD "\"events\": [" AWARE, SAFEGUARD_ERROR_MALFORMED_TEXT, ""},
       {"{\"present\": []}", SAFEGUARD_ERROR_MISSING_KEY, "safeguard-record:"},
-      {"{\"safeguard-record\": 3, \"entries\": {}}", SAFEGUARD_ERROR_NEWER_FORMAT,
+      {"{\"safeguard-record\": 4, \"entries\": {}}", SAFEGUARD_ERROR_NEWER_FORMAT,
        "safeguard-record:"},
       {"{\"safeguard-record\": 1, \"kind\": \"case\", \"id\": \"r\", \"area\": \"leeds\", "
        "\"events\": []}",

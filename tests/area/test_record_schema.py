@@ -32,7 +32,7 @@ class Schema(unittest.TestCase):
 
     def test_damage_is_not_valid(self):
         event = {'type': 'facts', 'at': '2026-12-21'}
-        for change in ({'safeguard-record': 3}, {'kind': 'case'}, {'id': ''}, {'notes': []}, {'events': {}},
+        for change in ({'safeguard-record': 4}, {'kind': 'case'}, {'id': ''}, {'notes': []}, {'events': {}},
                        {'events': [{'type': 'facts'}]}, {'events': [{**event, 'at': 'today'}]},
                        {'events': [{**event, 'corrects': 'e1'}]}, {'events': [{**event, 'type': 'retracted'}]}):
             self.assertFalse(VALIDATOR.is_valid({**KEPT[0], **change}), change)

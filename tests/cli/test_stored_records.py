@@ -140,7 +140,7 @@ class OneRecord(CommandTest):
         self.assert_refused(['meeting', path('fund')], 'unknown-kind', "'safeguard fund statement'")
         self.assert_refused(['fund', 'check', path('concern')], 'unknown-kind', "'safeguard assess'")
         self.assert_refused(['vote', *AT, path('incident')], 'missing-key', "'vote'")
-        for changes, code in (({'safeguard-record': 3}, 'newer-format'), ({'area': 'nowhere'}, 'unknown-area'),
+        for changes, code in (({'safeguard-record': 4}, 'newer-format'), ({'area': 'nowhere'}, 'unknown-area'),
                               ({'events': [{'type': 'raised'}]}, 'missing-key')):
             name = self.file('d.json', json.dumps(record('dispute', **changes)))
             self.assertEqual(self.assert_refused(['dispute', name], code)['source'], name)

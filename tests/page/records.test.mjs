@@ -294,7 +294,7 @@ test('a record opens as an editor saved it, or the error names the file', async 
   }
   const page = await pages.open();
   const wrong = {
-    'newer.json': {...recordOf('fund', 'F-1', 'york', []), 'safeguard-record': 3},
+    'newer.json': {...recordOf('fund', 'F-1', 'york', []), 'safeguard-record': 4},
     'nowhere.json': recordOf('fund', 'F-1', 'atlantis', []),
     'cut.json': Buffer.from(text.slice(0, 60)),
   };
