@@ -357,11 +357,9 @@ update_record (Run *self, const char *id, const char *text, GError **error)
 static char *
 take_rows (SafeguardRecordRows *record)
 {
-  g_autoptr (SafeguardJson) rows = g_steal_pointer (&record->rows);
+  GString *rows = g_steal_pointer (&record->rows);
 
-  safeguard_json_end_array (rows);
-
-  return safeguard_json_to_text (rows);
+  return g_string_free (g_string_append (rows, "]"), FALSE);
 }
 
 static void

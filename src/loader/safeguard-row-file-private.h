@@ -2,13 +2,13 @@
 /* Reads a CSV file or a workbook of many records' rows, and groups the rows by record. */
 #pragma once
 
-#include "safeguard-json-private.h"
+#include <glib.h>
 
 typedef struct
 {
   char *id;
-  SafeguardJson *rows; /* a list that is still open */
-  gboolean is_cut;     /* the file ends in the middle of one of its rows */
+  GString *rows;   /* a JSON list without its closing bracket */
+  gboolean is_cut; /* the file ends in the middle of one of its rows */
 } SafeguardRecordRows;
 
 /* A line that names no record. */

@@ -7,6 +7,7 @@
 #include "safeguard-fields-private.h"
 #include "safeguard-heading-private.h"
 #include "safeguard-issue-remedy-private.h"
+#include "safeguard-json-private.h"
 #include "safeguard-month-first-private.h"
 #include "safeguard-xls-private.h"
 
@@ -152,9 +153,11 @@ read_cell (const Table *self, const SafeguardExtractRow *row, guint column)
   return text;
 }
 
-static void
-write_row (const Table *self, const SafeguardExtractRow *row, SafeguardJson *json)
+/* The row as a JSON object. (transfer full) */
+static char *
+write_row (const Table *self, const SafeguardExtractRow *row)
 {
+  g_autoptr (SafeguardJson) json = safeguard_json_new_line ();
   g_autoptr (GString) unreadable = row->fault != NULL ? g_string_new (row->fault) : NULL;
 
   safeguard_json_begin_object (json);
@@ -172,6 +175,8 @@ write_row (const Table *self, const SafeguardExtractRow *row, SafeguardJson *jso
   if (unreadable != NULL)
     safeguard_json_add_text (json, UNREADABLE, unreadable->str);
   safeguard_json_end_object (json);
+
+  return safeguard_json_to_text (json);
 }
 
 /* --- rows */
@@ -206,22 +211,11 @@ ensure_record (SafeguardRowFile *self, const char *id)
   if (record != NULL)
     return record;
   record = g_new (SafeguardRecordRows, 1);
-  *record = (SafeguardRecordRows){g_strdup (id), safeguard_json_new_line ()};
-  safeguard_json_begin_array (record->rows);
+  *record = (SafeguardRecordRows){g_strdup (id), g_string_new ("[")};
   g_ptr_array_add (self->records, record);
   g_hash_table_insert (self->by_id, record->id, record);
 
   return record;
-}
-
-static void
-add_stray (Table *self, const SafeguardExtractRow *row)
-{
-  g_autoptr (SafeguardJson) json = safeguard_json_new_line ();
-
-  write_row (self, row, json);
-  g_array_append_vals (self->file->strays,
-                       &(SafeguardStrayLine){row->line, safeguard_json_to_text (json)}, 1);
 }
 
 static void
@@ -232,15 +226,18 @@ add_row (Table *self, const SafeguardExtractRow *row)
 
   g_autofree char *id = read_cell (self, row, self->columns[RECORD]);
   SafeguardRecordRows *record = id != NULL ? ensure_record (self->file, id) : NULL;
+  g_autofree char *text = write_row (self, row);
+  guint line = row->line;
   gboolean is_short = row->n_fields < self->names->len;
 
   self->n_short += is_short != FALSE;
   self->last = is_short ? record : NULL;
   if (record != NULL)
-    write_row (self, row, record->rows);
+    g_string_append (g_string_append (record->rows, record->rows->len > 1 ? "," : ""), text);
   /* A broken quotation mark can swallow other records' lines. */
   if (record == NULL || (row->fault != NULL && row->n_lines > 1))
-    add_stray (self, row);
+    g_array_append_vals (self->file->strays, &(SafeguardStrayLine){line, g_steal_pointer (&text)},
+                         1);
 }
 
 /* @has_open_end is set if the text does not end with a line break. Sets @is_found unless the table
@@ -333,7 +330,8 @@ free_record (gpointer data)
 {
   SafeguardRecordRows *self = data;
 
-  g_clear_pointer (&self->rows, safeguard_json_free);
+  if (self->rows != NULL)
+    g_string_free (self->rows, TRUE);
   g_free (self->id);
   g_free (self);
 }
