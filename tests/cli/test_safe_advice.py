@@ -84,8 +84,9 @@ class EveryFact(AdviceTest):
                         # With no duty, facts lead to a question, and a note to the safeguarding lead.
                         # A note starts no strategy discussion or response to a death until it is confirmed.
                         only_by_id = ('find-out', 'strategy-discussion', 'child-death-', 'review-after-death')
-                        # Steps are worded for a death only once it is confirmed, so their ids are compared instead.
-                        member = 'checklist_id' if 'child-died' in stated(by_words) else 'do'
+                        # Steps are worded for a death or an allegation only once it is confirmed, so compare their ids.
+                        is_reworded = {'child-died', 'allegation-against-staff'} & set(stated(by_words))
+                        member = 'checklist_id' if is_reworded else 'do'
                         self.assertLessEqual({step[member] for step in by_id['summary']['steps']
                                               if not step['checklist_id'].startswith(only_by_id)},
                                              {step[member] for step in by_words['summary']['steps']})

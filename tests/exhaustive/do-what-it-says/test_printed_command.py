@@ -62,7 +62,11 @@ class PrintedCommandTest(unittest.TestCase):
 
     def check_answers(self, record, child):
         before = record.evaluate()
-        printed = re.search(r"'safeguard (add FILE facts.*?FIELD=VALUE)'", self.run_command(record, 'show FILE'))[1]
+        shown = self.run_command(record, 'show FILE')
+        # With many steps, there is no room for the questions.
+        if 'FIELD=VALUE' not in shown:
+            shown = self.run_command(record, 'show FILE --explain')
+        printed = re.search(r"'safeguard (add FILE facts.*?FIELD=VALUE)'", shown)[1]
         self.assertTrue(before.summary.questions)
         for question, value in itertools.product(before.summary.questions, ('yes', 'no')):
             self.assertEqual(question.child, None if question.fact == DANGER else child)
