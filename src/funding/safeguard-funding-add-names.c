@@ -2,6 +2,7 @@
 /* Adds the headings, contributors and reserves that a fund's rules do not list. */
 #include "safeguard-funding-add-names-private.h"
 
+#include "safeguard-successors-private.h"
 #include "safeguard-finding-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-keys-private.h"
@@ -73,8 +74,8 @@ copy_heading (gconstpointer item, gpointer unused)
   return copy;
 }
 
-static gpointer
-copy_contributor (gconstpointer item, gpointer unused)
+gpointer
+safeguard_contributor_copy (gconstpointer item, gpointer unused)
 {
   SafeguardContributor *copy = g_memdup2 (item, sizeof *copy);
 
@@ -103,7 +104,7 @@ unshare (SafeguardFunding **self, guint n_new)
   if (old->n_added > 0)
     g_set_object (&copy->whole, old->whole);
   copy->headings = g_ptr_array_copy (old->headings, copy_heading, NULL);
-  copy->contributors = g_ptr_array_copy (old->contributors, copy_contributor, NULL);
+  copy->contributors = g_ptr_array_copy (old->contributors, safeguard_contributor_copy, NULL);
   copy->reserves = g_ptr_array_copy (old->reserves, copy_reserve, NULL);
   copy->n_added = old->n_added + n_new;
   *self = copy;
@@ -410,7 +411,7 @@ add_contributor (SafeguardFunding *self, const char *said, const char *id, GList
       if (group >= 0 && safeguard_funding_get_heading (self, (guint)group)->is_group)
         ((SafeguardHeading *)self->headings->pdata[contributor.heading])->under = group;
     }
-  g_ptr_array_add (self->contributors, copy_contributor (&contributor, NULL));
+  g_ptr_array_add (self->contributors, safeguard_contributor_copy (&contributor, NULL));
 
   return (int)self->contributors->len - 1;
 }

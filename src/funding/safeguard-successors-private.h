@@ -5,6 +5,8 @@
 
 #include "safeguard-funding-private.h"
 
+/* A GCopyFunc for a SafeguardContributor. (transfer full) */
+gpointer safeguard_contributor_copy (gconstpointer item, gpointer unused);
 /* Call it once @self has all its contributors. */
 void safeguard_successors_compile (SafeguardFunding *self, SafeguardIssueLog *log);
 /* Names the contributors of @twin, which shares the rules of @whole, for its own date. */

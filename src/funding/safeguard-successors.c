@@ -10,7 +10,7 @@ typedef struct
 {
   guint position;
   SafeguardDayNumber from;
-  SafeguardContributor contributor; /* it borrows everything but its names */
+  const char *name; /* borrowed from the packs */
 } Successor;
 
 typedef struct
@@ -24,29 +24,38 @@ free_successors (gpointer data)
 {
   Successors *self = data;
 
-  for (guint i = 0; i < self->all->len; i++)
-    {
-      g_free (g_array_index (self->all, Successor, i).contributor.name);
-      g_strfreev (g_array_index (self->all, Successor, i).contributor.also);
-    }
   g_array_unref (self->all);
   g_ptr_array_unref (self->originals);
   g_free (self);
 }
 
-/* (transfer container) */
+static void
+rename_contributor (SafeguardContributor *contributor, const char *name)
+{
+  g_autoptr (GStrvBuilder) also = g_strv_builder_new ();
+
+  if (contributor->also != NULL)
+    g_strv_builder_addv (also, (const char **)contributor->also);
+  if (contributor->name != NULL)
+    g_strv_builder_add (also, contributor->name);
+  g_strfreev (contributor->also);
+  contributor->also = g_strv_builder_end (also);
+  g_free (contributor->name);
+  contributor->name = g_strdup (name);
+}
+
+/* (transfer full) */
 static GPtrArray *
 list_on (const Successors *self, SafeguardDayNumber day)
 {
-  GPtrArray *contributors = g_ptr_array_new ();
+  GPtrArray *contributors = g_ptr_array_copy (self->originals, safeguard_contributor_copy, NULL);
 
-  g_ptr_array_extend (contributors, self->originals, NULL, NULL);
   for (guint i = 0; i < self->all->len; i++)
     {
-      Successor *one = &g_array_index (self->all, Successor, i);
+      const Successor *one = &g_array_index (self->all, Successor, i);
 
       if (day >= one->from)
-        contributors->pdata[one->position] = &one->contributor;
+        rename_contributor (contributors->pdata[one->position], one->name);
     }
 
   return contributors;
@@ -65,22 +74,12 @@ read_successor (SafeguardFunding *self,
 
   const char *name = safeguard_node_require_text (node, "name", log);
   int position = safeguard_funding_find_contributor (self, rule->id, NULL);
-  Successor one = {(guint)position};
+  Successor one = {.position = (guint)position, .name = name};
 
   safeguard_node_refuse_keys (node, safeguard_pack_fund_successor_keys, log);
   if (!safeguard_node_as_day (safeguard_node_require (node, "from", log), log, &one.from)
       || name == NULL || position < 0)
     return;
-
-  g_autoptr (GStrvBuilder) also = g_strv_builder_new ();
-
-  one.contributor = *safeguard_funding_get_contributor (self, one.position);
-  if (one.contributor.also != NULL)
-    g_strv_builder_addv (also, (const char **)one.contributor.also);
-  if (one.contributor.name != NULL)
-    g_strv_builder_add (also, one.contributor.name);
-  one.contributor.also = g_strv_builder_end (also);
-  one.contributor.name = g_strdup (name);
   g_array_append_val (out, one);
 }
 
