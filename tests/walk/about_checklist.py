@@ -190,7 +190,11 @@ def the_summary_is_as_urgent_as_the_checklist(history: History) -> Faults:
         if item.id not in shown and (item.act, item.state) not in shared and not summary.danger:
             yield without_numbers(item.id), 'is not shown'
     needed = {item.id for item in urgent} | {step.checklist_id for step in summary.steps if says_today(step.by)}
-    if len(shown) > max(5, len(needed)):
+    # After the first five, a step also has a place if it has a deadline, or is the only task.
+    needed |= {item.id for item in history.result.checklist
+               if item.due and (not item.suggested or item.state == 'later')}
+    tasks = shown & {item.id for item in history.result.checklist if item.state in ('due', 'overdue')}
+    if {step.checklist_id for step in list(summary.shown_steps)[5:]} - needed - (tasks if len(tasks) == 1 else set()):
         yield 'too many steps', history.text
 
 
