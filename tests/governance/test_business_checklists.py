@@ -198,13 +198,15 @@ class Fund(unittest.TestCase):
         record.add('received', at='2011-04-10', from_='police', pence=1000000)
         record.add('case-submitted', id='c1', heading='projects-and-developments', pence=500000)
         acts = []
-        while steps(record) and len(acts) < 20:
+        while 'signed' not in acts and len(acts) < 20:
             step = record.evaluate().next_steps[0]
             fields = step.schema['properties']
             record.add(step.act, {name: fields[name].get('default', 'yes')
                                   for name in step.schema['required'] if name != 'at'})
             acts.append(step.act)
         self.assertEqual((set(acts[:-2]), acts[-2:]), ({'tested'}, ['decided', 'signed']))
+        # Only a minor task is left, so the summary names it.
+        self.assertEqual([step.partition('/')[0] for step in steps(record)], ['budgeted'])
 
     def test_last_years_contribution_stays_listed_when_it_is_paid(self):
         record = Area.open('rutland', now='2026-06-10').create('fund')
