@@ -57,6 +57,16 @@ class Closure(unittest.TestCase):
         self.assertEqual(evaluate('withdrawn', now='2026-06-03').status, 'open')
         self.assertEqual(evaluate('withdrawn', now='2026-06-04').status, 'closed')
 
+    def test_a_late_correction_keeps_the_question(self):
+        record = safeguard.Area.open('leeds', now='2026-03-02T12:00').create('dispute')
+        record.add('raised', by='school', parties=['school', 'local-authority'])
+        record.add('at-risk')
+        closure = record.add('withdrawn')
+        record = safeguard.Area.open('leeds', now='2026-08-03T12:00').load(record.to_json())
+        record.correct(closure, 'The agency was missing', by='school')
+        result = record.evaluate()
+        self.assertEqual((result.status, find(result).state), ('open', 'due'))
+
 
 if __name__ == '__main__':
     unittest.main()

@@ -64,6 +64,17 @@ class OtherChildren(unittest.TestCase):
         self.assertEqual(find(evaluate(*steps), CHECK).state, 'due')
         self.assertEqual(find(evaluate(*steps, CHECKED), CHECK).state, 'done')
 
+    def test_a_late_correction_does_not_end_it(self):
+        record = safeguard.Area.open('leeds', now='2026-03-02T15:00').create('incident')
+        record.add('authority-aware')
+        record.add('facts', child_seriously_harmed=True, abuse_or_neglect_known_or_suspected=True, in_area=True)
+        record.add('notification-sent')
+        record = safeguard.Area.open('leeds', now='2026-03-16T15:00').load(record.to_json())
+        sent = record.add('rapid-review-sent')
+        record = safeguard.Area.open('leeds', now='2026-08-03T15:00').load(record.to_json())
+        record.correct(sent, 'Wrong date', at='2026-03-13')
+        self.assertEqual(find(record.evaluate(), CHECK).state, 'due')
+
     def test_nobody_is_asked_needlessly(self):
         for result in (evaluate(*HARM, CHECKED, *SENT[2:]), evaluate(*HARM, 'imported stage=publication'),
                        evaluate(*SENT, 100, is_entered_at_end=True)):
