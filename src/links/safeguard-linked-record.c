@@ -14,6 +14,7 @@
 #include "safeguard-action-plan-private.h"
 #include "safeguard-area-import-private.h"
 #include "safeguard-erasure-private.h"
+#include "safeguard-note-review-private.h"
 #include "safeguard-process-subject-private.h"
 
 /* This leaves room for the other parts in an id of 200 bytes. */
@@ -270,7 +271,15 @@ safeguard_linked_record_list_copies (SafeguardLinkedRecord *self, const Safeguar
 SafeguardEvent *
 safeguard_linked_record_get_current (SafeguardLinkedRecord *self, const SafeguardLinkedEntry *entry)
 {
-  return safeguard_history_find (safeguard_area_record_peek_history (self->record), entry->id);
+  SafeguardEvent *event
+      = safeguard_history_find (safeguard_area_record_peek_history (self->record), entry->id);
+
+  /* The rules' copy of a review lacks a confirmation that was taken back, or only repeated. */
+  if (event != NULL && self->result != NULL && safeguard_note_review_get_note (event) != NULL
+      && safeguard_event_get_day_number (event) <= self->result->context.at.day)
+    return safeguard_history_find (self->result->context.history, entry->id);
+
+  return event;
 }
 
 GPtrArray *

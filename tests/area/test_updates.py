@@ -110,6 +110,22 @@ class SameChild(unittest.TestCase):
             target.retract(target.events[1].id, 'As the nursery says')
             self.assertEqual(update(target, source), {'erased'} & {why})
 
+    def test_a_confirmation_arrives_only_while_it_is_true(self):
+        for answer, n_reports in ('rejected', 0), ('confirmed', 1):
+            earlier, source = concern('C1'), referrer()
+            note = source.add('note', text='She told me her dad hits her')
+            source.add('note-reviewed', note=note, child_told='confirmed')
+            update(earlier, source)
+            source.retract(note, 'Wrong pupil')
+            source.add('note-reviewed', note=note, child_told=answer)
+            for relation in 'same-child', 'sibling':
+                target = concern('C2')
+                update(target, source, relation)
+                self.assertEqual(len(target.events) - 1, n_reports, (answer, relation))
+            # The copy of the note is always listed. A person must also withdraw a confirmation that was wrong.
+            rows = earlier.update_from(source, 'same-child').rows
+            self.assertEqual(sum(row['why'] == 'retracted' for row in rows), 2 - n_reports, answer)
+
     def test_erased_and_older_text_stays_out(self):
         target, other, source = concern('C1'), concern('C2'), referrer()
         note = source.add('note', text='The lodger said that she is often hungry.')
