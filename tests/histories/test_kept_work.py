@@ -168,6 +168,14 @@ class TwoAtOnce(HistoryTest):
                       f'{OUTCOME} covers=a,b conference=no'):
             self.expect('-initial-conference -section-47-enquiry', self.TWO, moves)
 
+    def test_a_conference_that_the_last_outcome_calls_for_is_not_doubted(self):
+        def is_doubted(*moves):
+            return any('Conference not required' in notice for notice in play(self.TWO, *moves).result.summary.notices)
+
+        no, yes = f'{OUTCOME} covers=a conference=no', f'{OUTCOME} covers=b conference=yes'
+        self.assertFalse(is_doubted(no, 'wait 2', yes))
+        self.assertTrue(is_doubted(yes, 'wait 2', no))
+
     def test_a_discussion_can_stay_within_the_enquiry(self):
         for fields in 'covers=a,b', 'covers=b enquiry=no':
             self.assertEqual(self.count_enquiries(ENQUIRY, f'facts sexual-abuse id=b; strategy-discussion {fields}'), 1)
