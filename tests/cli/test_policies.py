@@ -505,7 +505,7 @@ class LaterKeys(CommandTest):
         ruling = self.answer('assess', *options, '--on', '2019-10-01', case)
         self.assertEqual(ruling['result']['level']['number'], 1)
         self.assertIn('with their consent', json.dumps(ruling))
-        status, out, _ = self.run_command('assess', *options, '--on', '2020-01-01', '--json', case)
+        status, out, _ = self.run_command('assess', *options, '--on', '2020-01-01', '--json', '--no-model', case)
         self.assertEqual((status, json.loads(out)['error']['code']), (1, 'no-edition'))
 
     def test_one_in_a_condition_is_refused_since_it_would_change_the_answer(self):

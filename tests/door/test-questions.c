@@ -120,7 +120,7 @@ judge (SafeguardCatalogue *catalogue,
 {
   g_autofree char *request
       = g_strdup_printf ("{'safeguard-request': 1, 'verb': '%s', 'policy': 'Milton Keynes', 'at': "
-                         "'2027-06-08T%s', 'input': %s}",
+                         "'2027-06-08T%s', 'model': false, 'input': %s}",
                          verb, time, input);
   g_autoptr (JsonNode) ruling = ask_door (catalogue, g_strdelimit (request, "'", '"'));
 

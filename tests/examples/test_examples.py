@@ -32,7 +32,7 @@ CONTACTS = {
 INCIDENTS = {
     'death-of-a-child': (True, [('notify-panel', '2019-10-14', 'met'),
                                 ('rapid-review', '2019-10-30', 'running')]),
-    'looked-after-child': (False, [('notify-looked-after-death', '2019-12-31', None)]),
+    'looked-after-child': (False, [('notify-looked-after-death', '2019-12-31', 'overdue')]),
 }
 # stage, state, what a step may lead to, breaches
 PROCEEDINGS = {

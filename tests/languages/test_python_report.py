@@ -129,7 +129,8 @@ class CheckTest(unittest.TestCase):
     def test_it_is_the_answer_of_the_command(self):
         draft = ROOT / 'examples' / 'files' / 'draft-report.html'
         done = subprocess.run([os.environ['SAFEGUARD'], 'report', 'check', draft, '--json'], capture_output=True,
-                              check=True)
+                              check=False)
+        self.assertEqual(done.returncode, 1)
         self.assertEqual(self.check(draft.read_bytes(), files=[str(draft)]), json.loads(done.stdout))
 
     def test_last_years_report_is_known_by_its_name(self):
