@@ -46,7 +46,8 @@ class FirstScreenTest(unittest.TestCase):
     def assert_short(self, command, folder):
         done = printed.run(['sh', '-c', command], folder)
         with self.subTest(command=command):
-            self.assertEqual(done.returncode, 0, done.stderr)
+            # The example draft has figures that disagree.
+            self.assertEqual(done.returncode, int(command.startswith('safeguard report check')), done.stderr)
             # The overview of an area's rules takes two printed pages.
             is_overview = 'policy show' in command and '--section' not in command
             self.assertLessEqual(done.stdout.count('\n'), 130 if is_overview else LINES, done.stdout)
