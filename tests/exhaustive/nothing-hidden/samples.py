@@ -43,6 +43,11 @@ def tell_story(kind, entries, gaps, start, area):
     return history.later(gaps[-1])
 
 
+def tell_overdue_danger():
+    entries = [('facts', {'record-keeper': 'social-worker'}), *REFERRED, ('facts', {'immediate-danger': 'yes'})]
+    return tell_story('concern', entries, [0, 0, 0, 90, 0], date(2026, 9, 1), 'leeds')
+
+
 def list_stories(rng):
     """Ordinary cases and incidents, some with their first tasks unticked. Each is told in every area."""
     for n in range(72):

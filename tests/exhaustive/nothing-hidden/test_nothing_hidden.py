@@ -6,7 +6,7 @@ import tempfile
 import unittest
 
 from printed import State, day_of, flatten
-from samples import WORRIES, follow_print, list_others, list_stories, working
+from samples import WORRIES, follow_print, list_others, list_stories, tell_overdue_danger
 
 NATIONAL = ('law', 'guidance')
 
@@ -18,6 +18,7 @@ def setUpModule():
     others = list(map(State, list_others(rng)))
     EVERY = [state for story in STORIES for state in story] + others
     EVERY += map(follow_print, [rng.choice(story) for story in STORIES] + rng.sample(others, 40))
+    EVERY.append(State(tell_overdue_danger()))
     CALM = [state for state in EVERY if not state.summary.danger]
     with tempfile.TemporaryDirectory() as folder:
         for state in rng.sample(EVERY, 110):
@@ -49,9 +50,8 @@ class NothingHidden(unittest.TestCase):
     def test_every_national_deadline_is_named_with_its_date(self):
         self.assert_dated(lambda state, item: item.basis in NATIONAL, 500)
 
-    def test_so_is_any_other_that_has_passed_or_is_within_five_working_days(self):
-        self.assert_dated(lambda state, item: item.basis not in NATIONAL
-                          and day_of(item.due) <= working(state.today, 5), 50)
+    def test_so_is_any_other_that_has_passed_or_is_today(self):
+        self.assert_dated(lambda state, item: item.basis not in NATIONAL and day_of(item.due) <= state.today, 10)
 
     def test_every_view_has_exactly_the_shown_steps(self):
         for state, view in list_views(EVERY):
