@@ -46,6 +46,8 @@ def write_copy(office, folder, times):
     """Each copy has groups of its own, up to fifty, and from there on agencies of its own too."""
     count = 0
     for path in office.glob('*.csv'):
+        if path.stem == 'ledger':  # pandas is not asked about the money
+            continue
         with path.open(newline='') as file:
             rows = list(csv.DictReader(file))
         with (folder / path.name).open('w', newline='') as file:

@@ -51,6 +51,18 @@ class VerbTest(unittest.TestCase):
         self.assertEqual(answer['agenda']['items']['audits_to_report'], ['AU1'])
         self.assertEqual(answer['figures']['on_last_year']['F1']['percent'], 12.5)
 
+    def test_the_ledger_agrees_with_the_totals_in_the_manual(self):
+        def read_report():
+            return json.loads(subprocess.check_output(
+                [os.environ['SAFEGUARD'], 'report', self.office, '--year', '2025-26', '--on', '2026-06-30', '--json']))
+
+        self.assertEqual(len(read_report()['wanted_totals']), 3)
+        manual = (OFFICE.parents[2] / 'doc' / 'report.md').read_text(encoding='utf-8').splitlines(keepends=True)
+        totals = ''.join(line for line in manual if line.startswith('money '))
+        (self.office / 'safeguard-year.txt').write_text(totals, encoding='utf-8')
+        report = read_report()
+        self.assertEqual((report['fund']['checked'], report['wanted_totals'], report['questions']), (True, [], []))
+
     def test_every_table_in_every_form(self):
         for name, table in json.loads(self.year('--json').stdout)['tables'].items():
             option = ['--agenda', 'executive'] if name == 'agenda' else ['--' + name]
