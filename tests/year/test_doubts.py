@@ -321,5 +321,13 @@ class MoneyTest(Case):
         self.check_values(money, {'budget 2025-26.csv': budget}, {'thousands': (0, 0, 91200)})
 
 
+class OnTheDayTest(unittest.TestCase):
+    def test_a_doubt_about_attendance_does_not_wait_for_the_next_day(self):
+        for rows in ('Neglect,31/03/2026,12,\nNeglect,31/03/2026,15,\n', 'Neglect,31/03/2026,12,Cancelled\n'):
+            with self.subTest(rows):
+                answer = sheets.year({'training.csv': 'Course,Date,Came,Notes\n' + rows}, on='2026-03-31')
+                self.assertEqual(len(answer['questions']), 1)
+
+
 if __name__ == '__main__':
     unittest.main()

@@ -344,9 +344,11 @@ match (const Session *own,
     return found;
 
   gboolean is_booked = safeguard_office_table_is (found->line.table, "bookings");
-  SafeguardPairAnswer answer = safeguard_office_choose_row (
-      &(SafeguardRowPair){&own->line, &found->line, difference, .day = values->day,
-                          .other_total = is_booked ? (guint)get_course (found)->came : 0});
+  /* Attendance is counted whatever its date, so a question about it cannot wait. */
+  gboolean was_attended = values->came > 0 || get_course (found)->came > 0;
+  SafeguardPairAnswer answer = safeguard_office_choose_row (&(SafeguardRowPair){
+      &own->line, &found->line, difference, .day = was_attended ? 0 : values->day,
+      .other_total = is_booked ? (guint)get_course (found)->came : 0});
 
   if (answer == SAFEGUARD_PAIR_BOTH
       || (answer == SAFEGUARD_PAIR_UNANSWERED && are_apart (own, found)))
