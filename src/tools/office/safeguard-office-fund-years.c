@@ -1,8 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Asks which year counts when a fund's table has undated rows from several years.
- *
- * Only dates and headings decide the year of an amount, so rows from several years can make a total
- * wrong. */
+/* Finds the year of a fund's undated rows, and asks which counts if they are from several years. */
 #include "safeguard-office-budget-private.h"
 
 #include <string.h>
@@ -77,7 +74,8 @@ keep_year (SafeguardOffice *self,
   g_array_set_size (table->rows, n_kept);
 }
 
-static void
+/* Returns the financial year that was chosen, or 0. */
+static guint
 choose_year (SafeguardOffice *self,
              SafeguardOfficeTable *table,
              const SafeguardOfficeColumn *column,
@@ -90,13 +88,13 @@ choose_year (SafeguardOffice *self,
   g_autoptr (GPtrArray) answers = g_ptr_array_new ();
 
   if (strcmp (answer, "all") == 0)
-    return;
+    return 0;
   for (guint i = g_strv_length (years); i-- > 0;)
     {
       if (answer == safeguard_office_key (self, years[i]))
         {
           keep_year (self, table, column, years[i]);
-          return;
+          return safeguard_office_find_year (years[i]);
         }
       safeguard_office_add_answer (self, answers,
                                    safeguard_office_print (self, "only %s", years[i]),
@@ -108,9 +106,23 @@ choose_year (SafeguardOffice *self,
       self, at, "the rows are for several years, and those with no date are added together");
   safeguard_office_ask_about_money (
       self, at, "The amounts are for several years. Which rows count?", answers);
+
+  return 0;
 }
 
-void
+/* A year beside only some rows may be a remark, such as where a balance came from. */
+static gboolean
+is_in_every_row (const SafeguardOfficeTable *table, const SafeguardOfficeColumn *column)
+{
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
+    if (row->n_cells > 1 && !row->looks_like_sum
+        && safeguard_office_find_year (safeguard_office_cell (row, column->index)) == 0)
+      return FALSE;
+
+  return TRUE;
+}
+
+guint
 safeguard_office_check_fund_years (SafeguardOffice *self, SafeguardOfficeTable *table)
 {
   g_autoptr (GPtrArray) years = g_ptr_array_new ();
@@ -130,8 +142,13 @@ safeguard_office_check_fund_years (SafeguardOffice *self, SafeguardOfficeTable *
       if (years->len < MAX_YEARS && !g_ptr_array_find (years, year, NULL))
         g_ptr_array_add (years, (gpointer)year);
     }
-  if (years->len < 2 || !has_undated)
-    return;
+  if (!has_undated)
+    return 0;
+  if (years->len == 1)
+    return column != NULL && is_in_every_row (table, column)
+               ? safeguard_office_find_year (years->pdata[0])
+               : 0;
   g_ptr_array_add (years, NULL);
-  choose_year (self, table, column, (char **)years->pdata);
+
+  return choose_year (self, table, column, (char **)years->pdata);
 }
