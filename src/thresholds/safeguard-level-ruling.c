@@ -5,6 +5,7 @@
 #include "safeguard-list-private.h"
 #include "safeguard-table-names-private.h"
 #include "safeguard-level-fallback-private.h"
+#include "safeguard-level-outside-england-private.h"
 
 /**
  * SafeguardLevelRuling:
@@ -513,6 +514,9 @@ safeguard_level_ruling_get_level (SafeguardLevelRuling *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_LEVEL_RULING (self) && self->match != NULL, NULL);
 
+  if (safeguard_level_ruling_peek_no_duties (self) != NULL)
+    return NULL;
+
   const SafeguardLevelRow *row = safeguard_level_ruling_peek_row (self);
 
   return row != NULL ? row->level : NULL;
@@ -556,6 +560,9 @@ const char *
 safeguard_level_ruling_get_statute (SafeguardLevelRuling *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_LEVEL_RULING (self) && self->match != NULL, NULL);
+
+  if (safeguard_level_ruling_peek_no_duties (self) != NULL)
+    return NULL;
 
   const SafeguardLevelRow *row = safeguard_level_ruling_peek_row (self);
 
@@ -723,6 +730,9 @@ safeguard_level_ruling_get_duty (SafeguardLevelRuling *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_LEVEL_RULING (self) && self->match != NULL, NULL);
 
+  if (safeguard_level_ruling_peek_no_duties (self) != NULL)
+    return NULL;
+
   return safeguard_level_ruling_peek_advice (self)->duty;
 }
 
@@ -742,7 +752,9 @@ safeguard_level_ruling_get_also_owed (SafeguardLevelRuling *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_LEVEL_RULING (self) && self->match != NULL, NULL);
 
-  return safeguard_level_ruling_peek_advice (self)->also_owed;
+  GListModel *none = safeguard_level_ruling_peek_no_duties (self);
+
+  return none != NULL ? none : safeguard_level_ruling_peek_advice (self)->also_owed;
 }
 
 /**
@@ -760,6 +772,9 @@ SafeguardLevel *
 safeguard_level_ruling_get_points_to (SafeguardLevelRuling *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_LEVEL_RULING (self) && self->match != NULL, NULL);
+
+  if (safeguard_level_ruling_peek_no_duties (self) != NULL)
+    return NULL;
 
   return self->points_to;
 }
@@ -907,6 +922,9 @@ SafeguardLevel *
 safeguard_level_ruling_get_suggested_level (SafeguardLevelRuling *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_LEVEL_RULING (self), NULL);
+
+  if (self->match != NULL && safeguard_level_ruling_peek_no_duties (self) != NULL)
+    return NULL;
 
   SafeguardLevel *fallback = self->match != NULL ? safeguard_level_fallback_find (self) : NULL;
 

@@ -142,6 +142,18 @@ class OfToday(unittest.TestCase):
             Safeguard.assess_contact('leeds', ['negect'])
         self.assertEqual(refused.exception.nick, 'unknown-fact')
 
+    def test_a_place_outside_england_gets_none_of_its_rules(self):
+        for present in (['significant-harm'], ['sexual-abuse', 'immediate-danger'], ['he said that dad hit him with a belt']):
+            with self.subTest(present):
+                inside, outside = (Safeguard.assess_contact(area, present) for area in ('leeds', 'Cardiff'))
+                danger = 'immediate-danger' in present
+                self.assertIsNotNone(inside.duty)
+                self.assertEqual((outside.duty, outside.level, outside.suggested_level, outside.statute), (None,) * 4)
+                self.assertEqual((len(outside.clocks), len(outside.also_owed)), (0, 0))
+                self.assertEqual([one.code for one in outside.findings], ['immediate-danger'] * danger)
+                self.assertEqual((outside.summary.urgency, outside.emergency), ('now', danger))
+                self.assertIn('Wales', outside.summary.to_text())
+
 
 class Forms(ThresholdsCase):
     def test_a_form(self):

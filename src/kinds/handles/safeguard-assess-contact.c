@@ -7,6 +7,7 @@
 #include "safeguard-moment-private.h"
 #include "safeguard-handles-private.h"
 #include "safeguard-extract-private.h"
+#include "safeguard-level-outside-england-private.h"
 
 /* The best available thresholds for a child in @area. */
 static SafeguardThresholds *
@@ -77,9 +78,9 @@ add_danger (const char *const *present, GError **error)
  * child.
  *
  * @area can also be a district or a council's code. For a place in Wales, Scotland or Northern
- * Ireland, the summary says that England's law does not apply, and who to call. If the area's own
- * arrangements have expired or are not included, the national rules and the model's suggestions are
- * used, and the summary has a notice that says so.
+ * Ireland, the summary says that England's law does not apply, and who to call. The result then has
+ * no duty, level or clocks. If the area's own arrangements have expired or are not included, the
+ * national rules and the model's suggestions are used, and the summary has a notice that says so.
  *
  * This function reads the installed packs once, such as an overlay with your council's telephone
  * numbers, and reads the system clock if @at is %NULL. For a result that can be reproduced, get a
@@ -118,6 +119,11 @@ safeguard_assess_contact (const char *area,
       return NULL;
     }
 
-  return safeguard_thresholds_assess_lists (thresholds, present, add_fact_or_note, absent, then,
-                                            error);
+  SafeguardLevelRuling *result = safeguard_thresholds_assess_lists (
+      thresholds, present, add_fact_or_note, absent, then, error);
+
+  if (result != NULL)
+    safeguard_level_ruling_drop_englands_rules (result);
+
+  return result;
 }
