@@ -11,6 +11,8 @@
 
 #include <string.h>
 #include "safeguard-actors-partners-private.h"
+#include "safeguard-name-words-private.h"
+#include "safeguard-planned-acts-private.h"
 
 static void
 holder_term_clear (gpointer data)
@@ -463,6 +465,33 @@ safeguard_procedure_reject_act (const SafeguardProcedure *self,
                        there_is);
 }
 
+gboolean
+safeguard_act_rule_is_planned_by (const SafeguardActRule *act, const char *said)
+{
+  /* To ignore one of these could hide a risk, or a duty that it starts. */
+  if (act->role == SAFEGUARD_ACT_RISK || act->role == SAFEGUARD_ACT_BEGINS
+      || act->role == SAFEGUARD_ACT_CIRCUMSTANCE || !safeguard_name_is_future (said))
+    return FALSE;
+  /* "The incident is to be notified" is a decision that has been made. */
+  for (guint i = 0; act->also != NULL && act->also[i] != NULL; i++)
+    if (safeguard_name_is_future (act->also[i]))
+      return FALSE;
+
+  return !safeguard_name_is_future (act->id) && !safeguard_name_is_future (act->name);
+}
+
+const SafeguardActRule *
+safeguard_procedure_peek_planned_act (const SafeguardProcedure *self, const char *said)
+{
+  g_autofree char *meant = safeguard_procedure_find_act (self, said, NULL) == SAFEGUARD_NO_ACT
+                               ? resolve_act (self, said)
+                               : NULL;
+  const SafeguardActRule *act
+      = meant != NULL ? self->acts->pdata[safeguard_procedure_find_act (self, meant, NULL)] : NULL;
+
+  return act != NULL && safeguard_act_rule_is_planned_by (act, said) ? act : NULL;
+}
+
 int
 safeguard_procedure_understand_act (const SafeguardProcedure *self,
                                     const char *said,
@@ -471,7 +500,7 @@ safeguard_procedure_understand_act (const SafeguardProcedure *self,
   int found = safeguard_procedure_find_act (self, said, NULL);
   g_autofree char *meant = found == SAFEGUARD_NO_ACT ? resolve_act (self, said) : NULL;
 
-  if (meant != NULL)
+  if (meant != NULL && safeguard_procedure_peek_planned_act (self, said) == NULL)
     return safeguard_procedure_find_act (self, meant, NULL);
   if (found == SAFEGUARD_NO_ACT)
     safeguard_procedure_reject_act (self, said, NULL, error);

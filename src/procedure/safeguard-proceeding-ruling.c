@@ -10,6 +10,8 @@
 #include "safeguard-responses-private.h"
 #include "safeguard-short-mark-private.h"
 #include "safeguard-stage-private.h"
+#include "safeguard-planned-acts-private.h"
+#include "safeguard-ruling-planned-private.h"
 
 /**
  * SafeguardProceedingRuling:
@@ -621,8 +623,15 @@ note_matched_events (SafeguardProceedingRuling *self, SafeguardRecord *record)
         continue;
       if (seen == NULL)
         seen = g_hash_table_new (g_str_hash, g_str_equal);
-      if (!g_hash_table_add (seen, (gpointer)said)
-          || safeguard_procedure_lists_act (self->procedure, said))
+      if (!g_hash_table_add (seen, (gpointer)said))
+        continue;
+
+      const SafeguardActRule *planned
+          = safeguard_procedure_peek_planned_act (self->procedure, said);
+
+      if (planned != NULL)
+        safeguard_ruling_report_planned_event (SAFEGUARD_RULING (self), said, planned->id);
+      if (safeguard_procedure_lists_act (self->procedure, said))
         continue;
 
       int act = safeguard_procedure_understand_act (self->procedure, said, NULL);

@@ -4,6 +4,7 @@
 #include <string.h>
 #include "safeguard-organisation-private.h"
 #include "safeguard-handle-events-private.h"
+#include "safeguard-planned-acts-private.h"
 
 #define MAX_PARTIES 200
 
@@ -78,6 +79,8 @@ safeguard_proceeding_accepts_event (SafeguardRecord *record, SafeguardEvent *eve
 
   if (act == SAFEGUARD_NO_ACT)
     {
+      if (safeguard_procedure_peek_planned_act (self->procedure, type) != NULL)
+        return TRUE;
       safeguard_procedure_reject_act (self->procedure, type, record, error);
       return FALSE;
     }

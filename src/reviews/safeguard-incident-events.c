@@ -6,6 +6,9 @@
 #include "safeguard-nearest-private.h"
 #include "safeguard-timescale-rule-private.h"
 #include "safeguard-review-terms-private.h"
+#include "safeguard-incident-planned-private.h"
+#include "safeguard-name-words-private.h"
+#include "safeguard-planned-acts-private.h"
 
 static void
 add_ids (GPtrArray *ids, const char *const *more)
@@ -71,8 +74,8 @@ list_names (SafeguardReviews *self, const char *const *ids)
   return names;
 }
 
-char *
-safeguard_reviews_understand_event (SafeguardReviews *self, const char *said, GError **error)
+static char *
+match_event (SafeguardReviews *self, const char *said, GError **error)
 {
   /* Stored records may have the id of any event of the policy. */
   if (safeguard_review_group_has ("always-allowed", said)
@@ -106,4 +109,36 @@ safeguard_reviews_understand_event (SafeguardReviews *self, const char *said, GE
                        "'%.80s' is not a type of incident event. The types are: %s", said, all);
 
   return NULL;
+}
+
+static gboolean
+is_plan_for (SafeguardReviews *self, const char *said, const char *id)
+{
+  if (id == NULL || g_str_equal (id, said))
+    return FALSE;
+
+  int act = self->procedure != NULL ? safeguard_procedure_find_act (self->procedure, id, NULL)
+                                    : SAFEGUARD_NO_ACT;
+
+  if (act == SAFEGUARD_NO_ACT)
+    return safeguard_name_is_future (said) && !safeguard_name_is_future (id);
+
+  return safeguard_act_rule_is_planned_by (
+      safeguard_procedure_get_act (self->procedure, (guint)act), said);
+}
+
+char *
+safeguard_reviews_understand_event (SafeguardReviews *self, const char *said, GError **error)
+{
+  g_autofree char *id = match_event (self, said, error);
+
+  return is_plan_for (self, said, id) ? g_strdup (said) : g_steal_pointer (&id);
+}
+
+char *
+safeguard_reviews_find_planned_event (SafeguardReviews *self, const char *said)
+{
+  g_autofree char *id = match_event (self, said, NULL);
+
+  return is_plan_for (self, said, id) ? g_steal_pointer (&id) : NULL;
 }

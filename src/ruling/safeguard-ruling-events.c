@@ -5,6 +5,7 @@
 #include "safeguard-finding-equal-private.h"
 #include "safeguard-finding-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-ruling-planned-private.h"
 
 /* No more names than this are reported, however long the record is. */
 #define MAX_MATCHED 20
@@ -23,8 +24,10 @@ add_late_finding (SafeguardRuling *self, SafeguardFinding *finding)
   g_clear_object (&self->findings);
 }
 
-void
-safeguard_ruling_match_event (SafeguardRuling *self, const char *said, const char *id)
+/* @position is in the list of names, of which the summary shows the first few. */
+static void
+report_name (
+    SafeguardRuling *self, const char *code, const char *said, const char *id, int position)
 {
   if (self->matched == NULL)
     self->matched = g_ptr_array_new_with_free_func (g_object_unref);
@@ -32,14 +35,26 @@ safeguard_ruling_match_event (SafeguardRuling *self, const char *said, const cha
     return;
 
   g_autofree char *words = g_strdelimit (g_strdup (said), "-", ' ');
-  g_autoptr (SafeguardFinding) finding = safeguard_finding_new (
-      "event-name-matched", NULL, NULL, "said", words, "event", id, (char *)NULL);
+  g_autoptr (SafeguardFinding) finding
+      = safeguard_finding_new (code, NULL, NULL, "said", words, "event", id, (char *)NULL);
 
   if (g_ptr_array_find_with_equal_func (self->matched, finding, safeguard_finding_equal, NULL))
     return;
   if (self->own_findings != NULL)
     add_late_finding (self, finding);
-  g_ptr_array_add (self->matched, g_steal_pointer (&finding));
+  g_ptr_array_insert (self->matched, position, g_steal_pointer (&finding));
+}
+
+void
+safeguard_ruling_match_event (SafeguardRuling *self, const char *said, const char *id)
+{
+  report_name (self, "event-name-matched", said, id, -1);
+}
+
+void
+safeguard_ruling_report_planned_event (SafeguardRuling *self, const char *said, const char *id)
+{
+  report_name (self, "event-only-planned", said, id, 0);
 }
 
 void

@@ -318,6 +318,19 @@ class EventNameTest(SummaryTest):
                 self.assertIn(self.matched(answer)[0], answer['summary']['notices'])
                 self.assertEqual(self.matched(exact), [])
 
+    def test_a_plan_is_not_counted(self):
+        aware = {'authority-aware': '2026-11-02'}
+        for verb, make, events, plan in (
+                ('incident', lambda all: {'present': DIED, 'events': all}, aware, 'notification-to-be-sent'),
+                ('review', listed, aware, 'notification-to-be-sent'),
+                ('review', listed, {**aware, 'notification-sent': '2026-11-03'}, 'rapid-review-to-be-sent'),
+                ('dispute', lambda all: listed(all, kind='between-practitioners'), {'raised': '2026-11-02'}, 'to-be-resolved')):
+            with self.subTest(verb=verb, plan=plan):
+                planned, plain = (self.ask(verb, make(all), '2026-12-11') for all in ({**events, plan: '2026-11-04'}, events))
+                self.assertEqual((planned['clocks'], planned['summary']['steps']), (plain['clocks'], plain['summary']['steps']))
+                said, = [one['message'] for one in planned['findings'] if one['code'] == 'event-only-planned']
+                self.assertIn(said, planned['summary']['notices'])
+
     def test_a_suggestion_has_the_same_verb_and_is_still_to_do(self):
         unsent = {name: day for name, day in WRITTEN.items() if day < WRITTEN['rapid-review-sent']}
         for events, said, nearest in ((WRITTEN, 'report sent to panel', 'report-sent-before-publication'),

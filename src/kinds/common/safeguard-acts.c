@@ -14,6 +14,8 @@
 #include "safeguard-typed-entries-private.h"
 #include "safeguard-new-date-private.h"
 #include "safeguard-stray-names-private.h"
+#include "safeguard-acts-form-private.h"
+#include "safeguard-planned-acts-private.h"
 
 /* --- fields */
 
@@ -26,6 +28,19 @@ safeguard_acts_find (const SafeguardProcedure *procedure, const char *type)
     act = safeguard_procedure_understand_act (procedure, type, NULL);
 
   return act != SAFEGUARD_NO_ACT ? safeguard_procedure_get_act (procedure, (guint)act) : NULL;
+}
+
+const SafeguardActRule *
+safeguard_acts_find_for_form (const SafeguardProcedure *procedure, const char *type)
+{
+  if (procedure == NULL)
+    return NULL;
+
+  const SafeguardActRule *act = safeguard_acts_find (procedure, type);
+
+  return act == NULL && safeguard_procedure_lists_act (procedure, type)
+             ? safeguard_procedure_peek_planned_act (procedure, type)
+             : act;
 }
 
 void
