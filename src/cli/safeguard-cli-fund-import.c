@@ -89,6 +89,20 @@ print_faults (JsonObject *answer, SafeguardPage *page)
     }
 }
 
+/* The event that lists missing rows is not a row of the extract. */
+static guint
+count_imported_rows (JsonObject *answer)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < safeguard_json_length (answer, "events"); i++)
+    n += g_strcmp0 (safeguard_json_text (safeguard_json_element (answer, "events", i), "type"),
+                    "rows-missing")
+         != 0;
+
+  return n;
+}
+
 static void
 print_import (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
 {
@@ -97,10 +111,10 @@ print_import (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page
   gboolean is_held_back = n_refused > 0 && json_object_has_member (answer, "record_text");
   gint64 n_repeated = json_object_get_int_member_with_default (answer, "repeated", 0);
   gint64 n_left_out = json_object_get_int_member_with_default (answer, "left_out", 0);
-  g_autofree char *summary
-      = g_strdup_printf ("%u imported, %u rejected, %" G_GINT64_FORMAT
-                         " already recorded, %" G_GINT64_FORMAT " left out",
-                         is_held_back ? 0 : n_events, n_refused, n_repeated, n_left_out);
+  g_autofree char *summary = g_strdup_printf ("%u imported, %u rejected, %" G_GINT64_FORMAT
+                                              " already recorded, %" G_GINT64_FORMAT " left out",
+                                              is_held_back ? 0 : count_imported_rows (answer),
+                                              n_refused, n_repeated, n_left_out);
   SafeguardPage beside;
 
   for (guint i = 0; i < n_events; i++)

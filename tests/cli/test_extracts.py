@@ -45,6 +45,12 @@ class Extracts(CommandTest):
                 again = self.imported(extract, fund=fund)[0]
                 self.assertEqual(len(again), 'accents' in what)
 
+    def test_a_missing_row_is_not_counted_as_imported(self):
+        fund = self.file('fund.jsonl', ''.join(json.dumps(event) + '\n' for event in self.imported(GOOD)[0]))
+        events, err = self.imported(GOOD.replace('06/04/2017,Cover,-50.00', '28/04/2017,Agency,-75.00'), fund=fund)
+        self.assertEqual([event['type'] for event in events], ['spent', 'rows-missing'])
+        self.assertIn('1 imported, 0 rejected, 1 already recorded', err)
+
     def test_a_format_up_to_the_last_column(self):
         """A spreadsheet then saves 16,384 fields a row, and they say nothing."""
         wide = ''.join(f'{line}{"," * 16381}\n' for line in GOOD.splitlines())
