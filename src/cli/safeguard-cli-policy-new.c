@@ -289,6 +289,13 @@ refuse (SafeguardCommand *command, const GError *error)
   return safeguard_command_print (command, answer, print_pack);
 }
 
+/* On Windows, an ordinary path has backslashes, and cmd does not understand single quotes. */
+#ifdef G_OS_WIN32
+#define NEEDS_QUOTES " '\"$&;()<>|*?#`"
+#else
+#define NEEDS_QUOTES " '\"$&;()<>|*?#`!~[{\\\t"
+#endif
+
 static void
 tell_what_next (const SafeguardCliAnswers *answers, const char *path)
 {
@@ -296,7 +303,7 @@ tell_what_next (const SafeguardCliAnswers *answers, const char *path)
   const char *area = safeguard_cli_answers_get (answers, "area");
   const char *from = safeguard_cli_answers_get (answers, "from");
   g_autofree char *file
-      = strpbrk (path, " '\"$&;()<>|*?#`!~[{\\\t") != NULL ? g_shell_quote (path) : g_strdup (path);
+      = strpbrk (path, NEEDS_QUOTES) != NULL ? g_shell_quote (path) : g_strdup (path);
   g_autofree char *check = g_strdup_printf ("  safeguard policy check %s", file);
   g_autofree char *show
       = g_strdup_printf ("  safeguard policy show --packs %s --on %s %s", file, from, area);
