@@ -20,6 +20,12 @@ class Incidents(unittest.TestCase):
         incident = Safeguard.Incident(self.reviews, **noted)
         return self.reviews.assess_at(incident, at) if at else self.reviews.assess(incident)
 
+    def test_a_planned_notification_is_still_due(self):
+        ruling = self.assess(date(2019, 10, 30), present=HARM,
+                             events={'authority-aware': '2019-10-07', 'notification-to-be-sent': '2019-10-08'})
+        self.assertEqual({clock.id: clock.state for clock in ruling.clocks}['notify-panel'], 'overdue')
+        self.assertIn('event-only-planned', [finding.code for finding in ruling.findings])
+
     def test_the_scenario_of_october_2019(self):
         ruling = self.assess(
             datetime.datetime(2019, 10, 15, 9, tzinfo=LONDON), present=HARM,
