@@ -168,6 +168,10 @@ class TwoAtOnce(HistoryTest):
                       f'{OUTCOME} covers=a,b conference=no'):
             self.expect('-initial-conference -section-47-enquiry', self.TWO, moves)
 
+    def test_the_summary_has_both_enquiries(self):
+        steps = play(self.TWO).result.summary.steps
+        self.assertEqual(sum((step.checklist_id or '').startswith('section-47-enquiry@') for step in steps), 2)
+
     def test_a_conference_that_the_last_outcome_calls_for_is_not_doubted(self):
         def is_doubted(*moves):
             return any('Conference not required' in notice for notice in play(self.TWO, *moves).result.summary.notices)
