@@ -492,7 +492,7 @@ safeguard_case_rows_judge (SafeguardCaseRows *self,
     counter.scopes[i] = safeguard_case_rows_find_scope (self, (SafeguardMeasureKind)i, year);
   counter.judge.has_reviews_of_years
       = (self->fields & SAFEGUARD_CASE_BIT (SAFEGUARD_CASE_FIELD_CARE_REVIEW)) != 0;
-  safeguard_case_rows_find_reach (self, year->to, reach);
+  safeguard_case_rows_find_reach (self, year->to, self->is_undated, reach);
   counter.judge.since = self->since != 0 ? MIN (self->since, april) : april;
   for (guint32 child = 0; child < self->ids->len; child++)
     {

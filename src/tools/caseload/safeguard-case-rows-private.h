@@ -232,9 +232,10 @@ void safeguard_case_sort_days (GArray *days);
  * days of it. @slack is 0 if they have too few dates to show that. */
 SafeguardDayNumber safeguard_case_rows_find_last_day (const SafeguardCaseRows *self, guint *slack);
 /* For each kind of duty, the last date that its files cover if that is well before @until.
- * Otherwise 0. */
+ * Otherwise 0. A small list covers @until, unless @doubts_small_lists. */
 void safeguard_case_rows_find_reach (const SafeguardCaseRows *self,
                                      SafeguardDayNumber until,
+                                     gboolean doubts_small_lists,
                                      SafeguardDayNumber reach[SAFEGUARD_CASE_DUTY_N]);
 void safeguard_case_rows_check_overlaps (SafeguardCaseRows *self, const SafeguardCaseFile *file);
 /* Reports the errors that need all the files, and any dates after @until, unless that is 0. */

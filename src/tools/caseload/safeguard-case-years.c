@@ -226,6 +226,7 @@ safeguard_case_rows_find_last_day (const SafeguardCaseRows *self, guint *slack)
 void
 safeguard_case_rows_find_reach (const SafeguardCaseRows *self,
                                 SafeguardDayNumber until,
+                                gboolean doubts_small_lists,
                                 SafeguardDayNumber reach[SAFEGUARD_CASE_DUTY_N])
 {
   static const guint64 places[SAFEGUARD_CASE_DUTY_N] = {
@@ -264,10 +265,9 @@ safeguard_case_rows_find_reach (const SafeguardCaseRows *self,
       SafeguardDayNumber latest
           = file->is_return || file->is_older ? end : end + MAX (slack, MIN_SLACK);
 
-      /* A small list may have been exported on any later date, so only a stated period covers it.
-       */
+      /* A small list may have been exported on any later date. */
       if (!is_sure && !file->is_older)
-        latest = !file->is_return && self->is_undated ? end : until;
+        latest = !file->is_return && doubts_small_lists ? end : until;
 
       for (guint j = 0; j < SAFEGUARD_CASE_DUTY_N; j++)
         if ((file->fields & places[j]) != 0)

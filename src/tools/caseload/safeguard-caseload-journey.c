@@ -245,7 +245,8 @@ find_cut (const SafeguardCaseload *self, const GArray *rows, gboolean cut[SAFEGU
 {
   SafeguardDayNumber reach[SAFEGUARD_CASE_DUTY_N];
 
-  safeguard_case_rows_find_reach (self->rows, self->year.to, reach);
+  /* A journey drops the duties that are cut, and would then say that nothing is due. */
+  safeguard_case_rows_find_reach (self->rows, self->year.to, FALSE, reach);
   safeguard_case_rows_find_hidden (self->rows, rows, self->year.to, reach);
   for (guint i = 0; i < SAFEGUARD_CASE_DUTY_N; i++)
     cut[i] = reach[i] != 0;
