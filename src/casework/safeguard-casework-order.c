@@ -34,12 +34,13 @@ compare_places (gconstpointer a, gconstpointer b)
   return safeguard_moment_compare (&one->entry->at, &other->entry->at);
 }
 
-/* An entry that names a note or a task must stay behind it. */
+/* An entry that names a note or a task must stay behind it. A form's answers are compared by their
+ * own times, and get a notice if they are too early to withdraw a report. */
 static gboolean
 can_move (const SafeguardCaseworkRules *rules, const SafeguardCaseEntry *entry)
 {
   return entry->has_given_time && !entry->may_report && entry->tick == NULL
-         && entry->reopens == NULL && entry->note == NULL
+         && entry->reopens == NULL && entry->note == NULL && !g_str_equal (entry->type, "facts")
          && !safeguard_node_list_has (safeguard_node_get (rules->defaults, "receive-reports"),
                                       entry->rule != NULL ? entry->rule->rule.id : entry->type);
 }
