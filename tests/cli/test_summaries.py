@@ -324,10 +324,13 @@ class EventNameTest(SummaryTest):
                 ('incident', lambda all: {'present': DIED, 'events': all}, aware, 'notification-to-be-sent'),
                 ('review', listed, aware, 'notification-to-be-sent'),
                 ('review', listed, {**aware, 'notification-sent': '2026-11-03'}, 'rapid-review-to-be-sent'),
-                ('dispute', lambda all: listed(all, kind='between-practitioners'), {'raised': '2026-11-02'}, 'to-be-resolved')):
+                ('dispute', lambda all: listed(all, kind='between-practitioners'), {'raised': '2026-11-02'},
+                 'to-be-resolved')):
             with self.subTest(verb=verb, plan=plan):
-                planned, plain = (self.ask(verb, make(all), '2026-12-11') for all in ({**events, plan: '2026-11-04'}, events))
-                self.assertEqual((planned['clocks'], planned['summary']['steps']), (plain['clocks'], plain['summary']['steps']))
+                planned, plain = (self.ask(verb, make(all), '2026-12-11')
+                                  for all in ({**events, plan: '2026-11-04'}, events))
+                self.assertEqual((planned['clocks'], planned['summary']['steps']),
+                                 (plain['clocks'], plain['summary']['steps']))
                 said, = [one['message'] for one in planned['findings'] if one['code'] == 'event-only-planned']
                 self.assertIn(said, planned['summary']['notices'])
 

@@ -96,7 +96,7 @@ class Door:
 
     def _judge(self, verb: str, policy: str, record: Record, keys: Mapping[str, Any]) -> Answer:
         """What says no day is of this moment."""
-        said = {**_fallback(keys), 'policy': policy, 'input': record, **members(keys)}
+        said: dict[str, Any] = {**_fallback(keys), 'policy': policy, 'input': record, **members(keys)}
         is_dated = isinstance(record, os.PathLike) or (hasattr(record, 'keys') and 'date' in record.keys())
         if not is_dated and all(said.get(key) is None for key in ('on', 'at', 'known-on', 'today')):
             said['at'] = datetime.datetime.now(datetime.timezone.utc).replace(microsecond=0)

@@ -365,9 +365,9 @@ typedef struct
 static guint
 find_first (const Pool *pool, double value)
 {
-  return GPOINTER_TO_UINT (
-             g_hash_table_lookup (pool->firsts, &(gint64){(gint64)MIN (value, MAX_VALUE)}))
-         - 1;
+  gint64 key = (gint64)MIN (value, MAX_VALUE);
+
+  return GPOINTER_TO_UINT (g_hash_table_lookup (pool->firsts, &key)) - 1;
 }
 
 static void
