@@ -62,7 +62,8 @@ test_owner (void)
       g_autoptr (SafeguardDueRow) row = g_list_model_get_item (rows, i);
       gboolean is_for_anyone = safeguard_due_row_is_for (row, "Elm Academy");
 
-      g_assert_cmpint (safeguard_due_row_is_for (row, "police \xe2\x80"), ==, is_for_anyone);
+      /* Broken text names no known agency, so it hides no row. */
+      g_assert_true (safeguard_due_row_is_for (row, "police \xe2\x80"));
       n_own += safeguard_due_row_is_for (row, "police") && !is_for_anyone;
     }
   g_assert_cmpuint (n_own, >, 0);

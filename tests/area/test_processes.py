@@ -219,7 +219,9 @@ class RiskTest(unittest.TestCase):
         record = make('risk', 'raised', score(12), area='stockport', on='2019-11-01')
         self.assertIn('risk-undecided', [finding.code for finding in record.evaluate().findings])
         record = make('risk', ('raised', {'by': 'quality-assurance', 'score': 2}), area='stockport', on='2019-11-01')
-        self.assertEqual(to_do(record)['escalated'].subject, 'executive')
+        self.assertIn('Executive', to_do(record)['step-done'].to_do_label)
+        record.add('escalated', to='executive')
+        self.assertNotIn('step-done', to_do(record))
 
     def test_review_and_closure(self):
         record = make('risk', ('raised', {'at': '2026-10-01', 'score': 4, 'review-on': '2026-12-01'}))

@@ -167,7 +167,7 @@ describe (SafeguardCaseload *caseload)
 }
 
 static SafeguardCaseload *
-read_text (const char *text, gssize length, GError **error)
+read_period (const char *text, gssize length, const char *year, GError **error)
 {
   g_autofree char *folder = g_dir_make_tmp (NULL, error);
   g_autofree char *path = g_build_filename (folder, "list", NULL);
@@ -175,11 +175,17 @@ read_text (const char *text, gssize length, GError **error)
   SafeguardCaseload *caseload = NULL;
 
   if (g_file_set_contents (path, text, length, error))
-    caseload = safeguard_caseload_read (paths, NULL, NULL, NULL, NULL, error);
+    caseload = safeguard_caseload_read (paths, year, NULL, NULL, NULL, error);
   g_remove (path);
   g_rmdir (folder);
 
   return caseload;
+}
+
+static SafeguardCaseload *
+read_text (const char *text, gssize length, GError **error)
+{
+  return read_period (text, length, NULL, error);
 }
 
 static void
@@ -210,7 +216,7 @@ test_not_known (void)
 
   for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
     {
-      g_autoptr (SafeguardCaseload) caseload = read_text (lists[i], -1, NULL);
+      g_autoptr (SafeguardCaseload) caseload = read_period (lists[i], -1, "2024-03-31", NULL);
       g_autoptr (GListModel) overdue = safeguard_caseload_get_overdue (caseload);
       g_autofree char *json = safeguard_caseload_to_json (caseload);
 
@@ -218,8 +224,8 @@ test_not_known (void)
       g_assert_null (strstr (json, "\"unknown\" : []"));
     }
 
-  g_autoptr (SafeguardCaseload) whole
-      = read_text ("Child ID,Date of referral,Assessment start date\nA-1,2023-05-02,\n", -1, NULL);
+  g_autoptr (SafeguardCaseload) whole = read_period (
+      "Child ID,Date of referral,Assessment start date\nA-1,2023-05-02,\n", -1, "2024-03-31", NULL);
   g_autoptr (GListModel) overdue = safeguard_caseload_get_overdue (whole);
   g_assert_cmpuint (g_list_model_get_n_items (overdue), ==, 1);
 }

@@ -92,15 +92,17 @@ def disputes():
 
 
 def journeys():
+    """Only a stored record asks whether the child was seen before an ending, so these say that it was."""
     for events in with_endings(
             ('', 'referral-received 02', 'referral-received 02, no-further-action 03',
              'strategy-discussion 02, initial-conference-held 09'),
             ('', 'immediate-danger 20', 'overdose 10, seen-at-hospital 10', 'neglect 10, neglect 12',
              'case-closed 09, fgm-found 10', 'contact-received! 20', f'{HIT} 19', 'neglect! 10',
              'sexual-abuse 10, strategy-discussion 11', 'significant-harm-suspected 19T23:00',
-             'neglect 10, signs-of-harm-decided 11', 'neglect 01, assessment-completed 12',
+             'neglect 10, signs-of-harm-decided 11', 'neglect 01, child-seen 05, assessment-completed 12',
              'abuse 10, case-closed 11', 'neglect 10, no-further-action 11', f'{HIT} 10, case-closed 11',
-             'abuse 10, initial-conference-held 11', 'immediate-danger 10, immediate-danger-ended 11',
+             'abuse 10, child-seen 10, initial-conference-held 11',
+             'immediate-danger 10, immediate-danger-ended 11',
              'overdose 10, immediate-danger-ended 11', f'{KNIFE} 10, immediate-danger-ended 11',
              'immediate-danger 10, immediate-danger-ended 10', f'{KNIFE} 10, immediate-danger-ended 10')):
         yield {'events': events}, [{**event, 'type': 'note', 'text': event['type']} if ' ' in event['type'] else event

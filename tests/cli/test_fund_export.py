@@ -58,7 +58,7 @@ class Interchange(CommandTest):
         path = self.file('years.journal', journal)
         for year, opening in ((2026, 18000), (2027, 16900), (2028, 15800), (2029, 14700)):
             result = self.answer('fund', 'statement', '--policy', 'rutland', '--model', '--year',
-                                 f'{year}-{year - 1999}', fund)
+                                 f'{year}-{year - 1999}', '--at', '2030-03-31', fund)
             found = self.balances('hledger', '--strict', '-f', path, 'balance', '--flat', '-e', f'{year}-04-01')
             self.assertEqual(result['result']['brought_forward'], opening)
             self.assertEqual(found['Assets:Bank'] + found.get('Equity:Reserve:Review-reserve', 0), opening)

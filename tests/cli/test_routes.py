@@ -98,8 +98,11 @@ def stored(kind, area, events):
 
 
 def summary(answer, verb):
-    """The simple file of a review or a journey cannot have facts, so it is not usually asked about them."""
-    return {**answer['summary'], 'questions': None} if verb in ('review', 'journey') else answer['summary']
+    """The simple file of a review or a journey cannot have facts, so it is not usually asked about them.
+
+    Only an answer with a checklist counts its minor tasks, and that line can leave less room in the text."""
+    shared = {**answer['summary'], 'other_tasks': None, 'left_out': None}
+    return {**shared, 'questions': None} if verb in ('review', 'journey') else shared
 
 
 def dates(answer):

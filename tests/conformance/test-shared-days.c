@@ -199,7 +199,9 @@ test_days (gconstpointer data)
     {
       const char *area = g_ptr_array_index (days->areas, i % days->areas->len);
       g_autofree char *day = pick_day (days);
-      g_autoptr (SafeguardDoor) alone = open_door (days->all);
+      /* A user's own national pack leaves out a law that has been announced but has not started. */
+      gboolean has_law_to_come = strcmp (day, "2026-11-04") >= 0 && strcmp (day, "2027-04-01") < 0;
+      g_autoptr (SafeguardDoor) alone = open_door (has_law_to_come ? days->paths : days->all);
 
       for (guint j = 0; j < N_QUESTIONS; j++)
         {

@@ -124,15 +124,22 @@ test_long_export (Fixture *self, gconstpointer unused)
 }
 
 static void
+test_no_inputs (Fixture *self, gconstpointer unused)
+{
+  g_autoptr (SafeguardDueList) list
+      = safeguard_due_list_read (self->inputs + 1, self->now, NULL, NULL, NULL);
+
+  g_assert_nonnull (list);
+  g_assert_cmpuint (safeguard_due_list_get_n_records (list), ==, 0);
+}
+
+static void
 test_errors (Fixture *self, gconstpointer unused)
 {
   g_autoptr (GError) error = NULL;
   g_autoptr (SafeguardInput) missing = safeguard_input_new_for_path ("/nonexistent/a.json");
 
   g_assert_null (safeguard_due_list_read (self->inputs, NULL, NULL, NULL, &error));
-  g_assert_error (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_WRONG_VALUE);
-  g_clear_error (&error);
-  g_assert_null (safeguard_due_list_read (self->inputs + 1, NULL, NULL, NULL, &error));
   g_assert_error (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_WRONG_VALUE);
   g_clear_error (&error);
   write_file (self, "a.json", DANGER);
@@ -196,6 +203,7 @@ main (int argc, char **argv)
   g_test_init (&argc, &argv, NULL);
   g_test_add ("/due-list/folder", Fixture, NULL, set_up, test_folder, tear_down);
   g_test_add ("/due-list/long-export", Fixture, NULL, set_up, test_long_export, tear_down);
+  g_test_add ("/due-list/no-inputs", Fixture, NULL, set_up, test_no_inputs, tear_down);
   g_test_add ("/due-list/errors", Fixture, NULL, set_up, test_errors, tear_down);
   g_test_add ("/due-list/records", Fixture, NULL, set_up, test_records, tear_down);
   g_test_add ("/due-list/async", Fixture, NULL, set_up, test_async, tear_down);

@@ -135,11 +135,13 @@ class CareOnTheDayOfReferral(unittest.TestCase):
                     'strategy-discussion at=2025-03-03T16:00; referral-received at=2025-03-03T10:00')
         self.assertIn('assessment', case.view.steps)
 
-    def test_a_morning_meeting_does_not_answer_police_protection_in_the_afternoon(self):
-        case = play(f'{WORKER} age=4; wait 1; became-looked-after at=2025-03-03T14:00',
-                    'taken-into-police-protection at=2025-03-03T16:00; referral-received at=2025-03-03T18:00',
-                    'strategy-discussion at=2025-03-03T10:00')
-        self.assertIn('strategy-discussion', case.view.steps)
+    def test_a_morning_meeting_is_the_same_if_it_is_typed_after_police_protection(self):
+        start, meeting = f'{WORKER} age=4; wait 1', 'strategy-discussion at=2025-03-03T10:00'
+        afternoon = ('became-looked-after at=2025-03-03T14:00; taken-into-police-protection at=2025-03-03T16:00',
+                     'referral-received at=2025-03-03T18:00')
+        late = play(start, *afternoon, meeting).view.steps
+        self.assertEqual(late, play(start, meeting, *afternoon).view.steps)
+        self.assertLessEqual({'police-protection', 'section-47-enquiry', 'see-in-enquiry'}, late)
 
 
 class PreBirthAssessment(unittest.TestCase):

@@ -170,7 +170,7 @@ class TwoAtOnce(HistoryTest):
 
     def test_the_summary_has_both_enquiries(self):
         steps = play(self.TWO).result.summary.steps
-        self.assertEqual(sum((step.checklist_id or '').startswith('section-47-enquiry@') for step in steps), 2)
+        self.assertEqual(sum((step.checklist_id or '').split('@')[0] == 'section-47-enquiry' for step in steps), 2)
 
     def test_a_conference_that_the_last_outcome_calls_for_is_not_doubted(self):
         def is_doubted(*moves):

@@ -110,8 +110,10 @@ class TenRules(PropertyTest):
             self.check(close(case).view.status == 'closed', case)
             for stage in close(case).stages()[len(case.moves):]:
                 n_advice += sum(item.state == 'advice' for item in stage.result.checklist)
+                # Reviewing a note is a minor task. It keeps nothing open, but is named if it is the last.
+                work = stage.view.ids - {'note-reviewed'}
                 self.check(stage.view.status != 'closed' or not any(
-                    step.checklist_id in stage.view.ids for step in stage.result.summary.steps), stage)
+                    step.checklist_id in work for step in stage.result.summary.steps), stage)
         self.assertGreater(n_advice, 0)
 
 

@@ -81,6 +81,11 @@ await test('with the packs of one version', () => {
     assertEqual(Safeguard.Catalogue.new_pinned('2026.12.23', null, null).get_packs_version(), '2026.12.23');
 });
 
+await test('with only the bundled packs', () => {
+    assertEqual(Safeguard.Catalogue.new_bundled().get_packs_version(),
+        Safeguard.Catalogue.new(null).get_packs_version());
+});
+
 await test('the edition of the day, and as it was known', () => {
     const catalogue = Safeguard.Catalogue.new(null);
     assertEqual(catalogue.get_policy('england', '2023-12-14').edition, 'england-2018');

@@ -209,7 +209,8 @@ class CaseloadTest(Case):
     def test_keys(self):
         caseload = safeguard.Caseload(LIST, on=date(2024, 3, 1))
         self.assertEqual((caseload.last_day, caseload.overdue), (date(2024, 3, 1), []))
-        self.assertEqual([row['child'] for row in caseload.due_soon], ['A-1', 'A-2'])
+        exported = safeguard.Caseload(LIST, year=date(2024, 3, 1))
+        self.assertEqual([row['child'] for row in exported.due_soon], ['A-1', 'A-2'])
         self.assertEqual(safeguard.Caseload(LIST, year=date(2024, 2, 15)).last_day, date(2024, 2, 15))
         self.assertIn('North', [row['group'] for row in safeguard.Caseload(LIST, by='Allocated Team').measures])
 

@@ -197,8 +197,10 @@ test_variable (void)
   assert_door_answers_by (safeguard_plain_open_pinned (NULL, own), own);
 
   g_autoptr (SafeguardCatalogue) alike = safeguard_catalogue_new (NULL, NULL);
+  g_autoptr (SafeguardCatalogue) bundled = safeguard_catalogue_new_bundled (NULL);
 
-  g_assert_cmpstr (safeguard_catalogue_get_packs_version (alike), ==, own);
+  g_assert_cmpstr (safeguard_catalogue_get_packs_version (alike), ==, FIRST);
+  g_assert_cmpstr (safeguard_catalogue_get_packs_version (bundled), ==, own);
   g_setenv (SAFEGUARD_PACKS_VARIABLE, "", TRUE);
   assert_door_answers_by (safeguard_plain_open (NULL), own);
 }

@@ -551,8 +551,6 @@ def judge(kind, route, form, read):
                 yield given, 'silent', value
 
 
-# The import does not read a workbook's fonts.
-KNOWN_MISREADS = {('fund import', 'xlsx', 'a struck-out row')}
 # The fewest inputs that each route must get right, so that it cannot pass by refusing them.
 FEWEST_RIGHT = {
     'date': {'record': 37, 'command': 37, 'simple file': 37, 'handle': 37, 'fund import': 70, 'year: ledger': 95,
@@ -580,7 +578,7 @@ class Readers(unittest.TestCase):
                         silent[route, form, name_input(kind, given)] = value
                     if outcome != 'right' and os.environ.get('SAFEGUARD_LIST_OUTCOMES'):
                         print(outcome, route, form, repr(name_input(kind, given)), value, sep='\t')
-        self.assertEqual(set(silent), KNOWN_MISREADS, silent)
+        self.assertEqual(silent, {})
         self.assertEqual({(kind, route): n_right[kind, route] for kind, routes in FEWEST_RIGHT.items()
                           for route, n in routes.items() if n_right[kind, route] < n}, {})
 

@@ -418,9 +418,10 @@ class Summaries(unittest.TestCase):
         history = make('risk', ('raised', {'what': 'Vacancies', 'likelihood': 5, 'impact': 5}), ACTION)
         self.assertEqual(history.result.next_steps[0].act, 'escalated')
 
-    def test_a_closed_dispute_is_not_credited_to_a_thresholds_document(self):
+    def test_a_closed_dispute_is_credited_to_the_process_that_was_used(self):
+        """Norfolk's document only points to a process that is not included."""
         summary = make('dispute', 'raised', 'resolved', council='norfolk').result.summary
-        self.assertIn('Resolving professional disagreements', summary.rule)
+        self.assertIn('model arrangements', summary.rule)
 
     def test_each_round_of_a_duty_has_its_own_label(self):
         report = ('duty-done', {'duty': 'yearly-report'})

@@ -17,11 +17,6 @@ PAIRS = [*pairs_concern.PAIRS, *pairs_incident.PAIRS, *pairs_other.PAIRS]
 # The national rules, and each area that has events of its own.
 AREAS = 'rutland', 'stockport', 'salford', 'cheshire-west-and-chester'
 
-MAX_WRONG = 1
-WRONG = {
-    'incident, a learning review and a local review: it is closed, for the first':
-        '`review-closed` closes the whole record. Only sending and publishing the local review stay open.',
-}
 # These entries are rejected, so they end nothing. One must name its action, and the others an agency that was asked.
 REJECTED = {*(f'incident, actions: completion that names nothing, {order}' for order in EVERY_ORDER),
             *(f'audit, {one.name}' for one in pairs_other.list_typed_names() if one.kind == 'audit')}
@@ -72,12 +67,8 @@ def read_unpaired():
 class Answers(unittest.TestCase):
     maxDiff = None
 
-    def test_no_other_row_loses_work(self):
-        self.assertEqual({name: lost for name, lost in find_rows('wrong').items() if name not in WRONG}, {})
-
-    def test_the_listed_rows_are_still_wrong(self):
-        self.assertEqual(WRONG.keys() - find_rows('wrong').keys(), set(), 'These now hold. Remove them from WRONG.')
-        self.assertLessEqual(len(WRONG), MAX_WRONG)
+    def test_no_row_loses_work(self):
+        self.assertEqual(find_rows('wrong'), {})
 
     def test_every_row_tests_something(self):
         self.assertEqual(find_rows('empty'), {})
