@@ -288,7 +288,7 @@ test_days (void)
     {
       g_autofree char *text
           = g_strdup_printf ("Child ID,Date of referral,Assessment start date\nA-1,%s,\n", days[i]);
-      g_autoptr (SafeguardCaseload) caseload = read_text (text, -1, NULL);
+      g_autoptr (SafeguardCaseload) caseload = read_period (text, -1, "2024-03-31", NULL);
       g_autoptr (GListModel) overdue = safeguard_caseload_get_overdue (caseload);
       g_autoptr (SafeguardDeadline) first = g_list_model_get_item (overdue, 0);
       g_autoptr (GDate) due = first != NULL ? safeguard_deadline_get_due_day (first) : NULL;
@@ -321,7 +321,7 @@ test_month_first (void)
     {
       g_autofree char *text = g_strconcat ("Child ID,Date of referral,Assessment start date,Born\n",
                                            tables[i].text, NULL);
-      g_autoptr (SafeguardCaseload) caseload = read_text (text, -1, NULL);
+      g_autoptr (SafeguardCaseload) caseload = read_period (text, -1, "2024-03-31", NULL);
       g_autoptr (GListModel) overdue = safeguard_caseload_get_overdue (caseload);
       g_autoptr (SafeguardDeadline) first = g_list_model_get_item (overdue, 0);
       g_autoptr (GDate) due = safeguard_deadline_get_due_day (first);
