@@ -479,6 +479,16 @@ class ChecklistTest(unittest.TestCase):
         self.assertEqual([row['outcome'] for row in record.sync(rows, live_from=datetime.date(2026, 12, 1)).rows],
                          ['left', 'added', 'rejected'])
 
+    def test_a_bad_cell_rejects_only_its_row(self):
+        record = LEEDS.create('concern')
+        skipped_by_the_clocks = datetime.datetime(2026, 3, 29, 1, 30)
+        rows = [{'id': 'a', 'type': 'facts', 'at': '2026-12-01', 'immediate-danger': True},
+                {'id': 'b', 'type': 'child-seen', 'at': skipped_by_the_clocks},
+                {'id': 'c', 'type': 'child-seen', 'at': '2026-12-02', 'alone': object()}]
+        outcomes = {row['source_event']: row['outcome'] for row in record.sync(rows).rows}
+        self.assertEqual(outcomes, {'a': 'added', 'b': 'rejected', 'c': 'rejected'})
+        self.assertTrue(record.evaluate().summary.danger)
+
     def test_rows_that_cannot_be_read_still_report_danger(self):
         with self.assertRaises(GLib.Error) as raised:
             LEEDS.create('concern').sync('[{"id": "a", "type": "facts", "immediate-danger": "yes"}, {"id', None)
