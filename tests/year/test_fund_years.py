@@ -24,6 +24,12 @@ def read_fund(files, *answers):
 
 
 class YearColumn(unittest.TestCase):
+    def test_another_ledger_keeps_its_own_year(self):
+        this_year = 'Description,Money in,Money out\nPolice contribution,21000,\nStaffing,,95000\n'
+        for name in 'a.csv', 'z.csv':
+            files = {'ledger 2025-26.csv': this_year, name: BOOK + SHEETS['ledger.csv'][1]}
+            self.assertEqual(read_fund(files), ('2025-26', 95000))
+
     def test_the_chosen_rows_are_in_their_own_year(self):
         for name, parts in SHEETS.items():
             files = {name: ''.join(parts)}
