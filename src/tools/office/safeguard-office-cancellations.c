@@ -100,10 +100,18 @@ read_cell (const SafeguardOfficeColumn *column, const char *text)
 }
 
 static gboolean
-may_mean_not_held (const char *status)
+may_mean_not_held (const SafeguardOfficeColumn *column, const char *status)
 {
-  return safeguard_office_begins ("dropped", status) || safeguard_office_begins ("going-on", status)
-         || safeguard_office_begins ("planned", status);
+  if (safeguard_office_begins ("dropped", status))
+    return TRUE;
+  /* An outcome can be awaited after the meeting. */
+  if (safeguard_office_says ("outcome-heading", column->heading)
+      && safeguard_office_says ("no-outcome-yet", status))
+    return FALSE;
+
+  return (safeguard_office_begins ("going-on", status)
+          || safeguard_office_begins ("planned", status))
+         && !safeguard_office_says ("planned-and-held", status);
 }
 
 SafeguardOfficeHeld
@@ -130,7 +138,7 @@ safeguard_office_read_held (const SafeguardOfficeLine *line)
       held.is_unticked = safeguard_office_says ("no", text);
       if (held.is_unticked || safeguard_office_says ("only-planned", text))
         continue;
-      if (may_mean_not_held (text))
+      if (may_mean_not_held (column, text))
         held.cancellation = MAX (held.cancellation, SAFEGUARD_CANCELLATION_POSSIBLE);
       else
         held.is_said_held = TRUE;
