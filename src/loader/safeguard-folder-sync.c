@@ -210,11 +210,10 @@ report_strays (Run *self)
     }
 }
 
-/* Returns whether any row has a problem. */
-static gboolean
+static void
 report_rows (Run *self, const char *id, SafeguardTable *table)
 {
-  gboolean is_assumed = FALSE, has_problem = FALSE;
+  gboolean is_assumed = FALSE;
 
   for (guint row = 0; row < safeguard_table_get_n_rows (table); row++)
     {
@@ -224,18 +223,15 @@ report_rows (Run *self, const char *id, SafeguardTable *table)
       is_assumed |= g_strcmp0 (why, "order-assumed") == 0;
       if (!g_str_equal (outcome, "rejected") && !g_str_equal (outcome, "to-decide"))
         continue;
-      has_problem = TRUE;
       begin_problem (self, id, safeguard_table_get_text (table, row, SAFEGUARD_SYNC_COLUMN_ROW),
                      outcome);
       end_problem (self, why, safeguard_table_get_text (table, row, SAFEGUARD_SYNC_COLUMN_PROBLEM));
     }
   if (is_assumed)
     g_ptr_array_add (self->assumed, g_strdup (id));
-
-  return has_problem;
 }
 
-/* Only the list of what is due checks the records with no change and no problem. */
+/* Even an unchanged record is checked, because the run that saved it may have been killed. */
 static void
 report_danger (Run *self, SafeguardAreaRecord *record)
 {
@@ -347,8 +343,8 @@ update_record (Run *self, const char *id, const char *text, GError **error)
   if (is_changed && !safeguard_area_record_save (record, path, error))
     return FALSE;
   ++*(found == NULL ? &self->n_created : is_changed ? &self->n_changed : &self->n_unchanged);
-  if (report_rows (self, id, table) || is_changed)
-    report_danger (self, record);
+  report_rows (self, id, table);
+  report_danger (self, record);
 
   return TRUE;
 }
