@@ -4,119 +4,109 @@
 #include <json-glib/json-glib.h>
 #include <string.h>
 
+#include "safeguard-json-scan-private.h"
+
 /* Above the library's own limit, so that it gives the error for a record. */
 #define MAX_DEPTH 100
 
-/* Each skip function returns the position after its value, or NULL if the value is not valid. */
+/* --- checking a body. If a check fails, @at is left at the first character that is not valid. */
 
-/* Where this thread last found an error. */
-static GPrivate error_position;
-
-static const char *
-fail (const char *at)
+typedef struct
 {
-  g_private_set (&error_position, (gpointer)at);
+  const char *at, *end;
+} Check;
 
-  return NULL;
+static gboolean
+take (Check *self, char letter)
+{
+  gboolean is_next = *self->at == letter;
+
+  self->at += is_next;
+
+  return is_next;
 }
 
-static const char *
-skip_space (const char *at)
+static gboolean
+take_after_space (Check *self, char letter)
 {
-  while (*at == ' ' || *at == '\n' || *at == '\r' || *at == '\t')
-    at++;
+  self->at = safeguard_json_skip_space (self->at, self->end);
 
-  return at;
+  return take (self, letter);
 }
 
-static const char *
-skip_string (const char *at)
+static gboolean
+take_word (Check *self, const char *word)
 {
-  if (*at++ != '"')
-    return fail (at - 1);
-  for (; *at != '"'; at++)
+  gboolean is_next = strncmp (self->at, word, strlen (word)) == 0;
+
+  self->at += is_next ? strlen (word) : 0;
+
+  return is_next;
+}
+
+static gboolean
+take_digits (Check *self)
+{
+  gsize n = strspn (self->at, "0123456789");
+
+  self->at += n;
+
+  return n > 0;
+}
+
+/* After the opening quotation mark. */
+static gboolean
+check_string (Check *self)
+{
+  for (; *(self->at = safeguard_json_skip_letters (self->at, self->end)) == '\\'; self->at++)
     {
-      if ((guchar)*at < ' ')
-        return fail (at);
-      if (*at != '\\')
-        continue;
-      if (*++at == '\0' || strchr ("\"\\/bfnrtu", *at) == NULL)
-        return fail (at);
-      for (int n = *at == 'u' ? 4 : 0; n > 0; n--)
-        if (!g_ascii_isxdigit (*++at))
-          return fail (at);
+      if (*++self->at == '\0' || strchr ("\"\\/bfnrtu", *self->at) == NULL)
+        return FALSE;
+      for (int n = *self->at == 'u' ? 4 : 0; n > 0; n--)
+        if (!g_ascii_isxdigit (*++self->at))
+          return FALSE;
     }
 
-  return at + 1;
+  return take (self, '"');
 }
 
-static const char *
-skip_digits (const char *at)
+static gboolean
+check_number (Check *self)
 {
-  return g_ascii_isdigit (*at) ? at + strspn (at, "0123456789") : fail (at);
+  take (self, '-');
+  if ((!take (self, '0') && !take_digits (self)) || (take (self, '.') && !take_digits (self)))
+    return FALSE;
+  if (!take (self, 'e') && !take (self, 'E'))
+    return TRUE;
+  if (!take (self, '+'))
+    take (self, '-');
+
+  return take_digits (self);
 }
 
-static const char *
-skip_number (const char *at)
+static gboolean
+check_value (Check *self, guint depth)
 {
-  at += *at == '-';
-  at = *at == '0' ? at + 1 : skip_digits (at);
-  if (at != NULL && *at == '.')
-    at = skip_digits (at + 1);
-  if (at != NULL && (*at == 'e' || *at == 'E'))
-    at = skip_digits (at + (at[1] == '+' || at[1] == '-' ? 2 : 1));
+  if (take_after_space (self, '"'))
+    return check_string (self);
 
-  return at;
-}
+  gboolean is_object = take (self, '{');
 
-static const char *skip_value (const char *at, guint depth);
+  if (!is_object && !take (self, '['))
+    return take_word (self, "true") || take_word (self, "false") || take_word (self, "null")
+           || check_number (self);
+  if (take_after_space (self, is_object ? '}' : ']'))
+    return TRUE;
+  do
+    if (depth == MAX_DEPTH
+        || (is_object
+            && !(take_after_space (self, '"') && check_string (self)
+                 && take_after_space (self, ':')))
+        || !check_value (self, depth + 1))
+      return FALSE;
+  while (take_after_space (self, ','));
 
-static const char *
-skip_children (const char *at, char end, guint depth)
-{
-  at = skip_space (at + 1);
-  if (*at == end)
-    return at + 1;
-  while (depth < MAX_DEPTH)
-    {
-      if (end == '}')
-        {
-          if ((at = skip_string (at)) == NULL)
-            return NULL;
-          if (*(at = skip_space (at)) != ':')
-            return fail (at);
-          at = skip_space (at + 1);
-        }
-      if ((at = skip_value (at, depth + 1)) == NULL)
-        return NULL;
-      at = skip_space (at);
-      if (*at != ',')
-        return *at == end ? at + 1 : fail (at);
-      at = skip_space (at + 1);
-    }
-
-  return fail (at);
-}
-
-static const char *
-skip_value (const char *at, guint depth)
-{
-  if (*at == '"')
-    return skip_string (at);
-  if (*at == '{' || *at == '[')
-    return skip_children (at, *at == '{' ? '}' : ']', depth);
-  if (strncmp (at, "true", 4) == 0 || strncmp (at, "null", 4) == 0)
-    return at + 4;
-
-  return strncmp (at, "false", 5) == 0 ? at + 5 : skip_number (at);
-}
-
-static HttpJson
-read_value (const char *at)
-{
-  const char *start = skip_space (at), *end = skip_value (start, 0);
-
-  return end != NULL ? (HttpJson){start, (gsize)(end - start)} : (HttpJson){NULL, 0};
+  return take (self, is_object ? '}' : ']');
 }
 
 /* Windows programs often write a byte order mark. */
@@ -129,13 +119,15 @@ skip_mark (const char *text)
 void
 http_json_locate_error (const char *text, gsize length, guint *line, guint *column)
 {
-  const char *start = skip_space (skip_mark (text)), *valid_end;
-  const char *end = *start == '{' ? skip_value (start, 0) : start;
-  const char *error = end != NULL ? skip_space (end) : g_private_get (&error_position);
+  const char *end = text + length, *valid_end;
+  Check check = {safeguard_json_skip_space (skip_mark (text), end), end};
 
+  if (*check.at == '{' && check_value (&check, 0))
+    check.at = safeguard_json_skip_space (check.at, end);
   g_utf8_validate_len (text, length, &valid_end);
   *line = *column = 1;
-  for (const char *at = skip_mark (text); at < MIN (error, valid_end); at = g_utf8_next_char (at))
+  for (const char *at = skip_mark (text); at < MIN (check.at, valid_end);
+       at = g_utf8_next_char (at))
     {
       *line += *at == '\n';
       *column = *at == '\n' ? 1 : *column + 1;
@@ -145,13 +137,16 @@ http_json_locate_error (const char *text, gsize length, guint *line, guint *colu
 HttpJson
 http_json_parse (const char *text, gsize length)
 {
-  HttpJson value = read_value (skip_mark (text));
+  const char *end = text + length, *start = safeguard_json_skip_space (skip_mark (text), end);
+  Check check = {start, end};
 
-  return value.start != NULL && skip_space (value.start + value.length) == text + length
+  return check_value (&check, 0) && safeguard_json_skip_space (check.at, end) == end
                  && g_utf8_validate_len (text, length, NULL)
-             ? value
+             ? (HttpJson){start, (gsize)(check.at - start)}
              : (HttpJson){NULL, 0};
 }
+
+/* --- finding values in valid JSON */
 
 gboolean
 http_json_next (HttpJson parent, HttpJson *key, HttpJson *value)
@@ -159,16 +154,26 @@ http_json_next (HttpJson parent, HttpJson *key, HttpJson *value)
   if (parent.start == NULL || *parent.start != (key != NULL ? '{' : '['))
     return FALSE;
 
-  const char *at = value->start != NULL ? skip_space (value->start + value->length) : parent.start;
+  const char *end = parent.start + parent.length;
+  const char *at = value->start != NULL
+                       ? safeguard_json_skip_space (value->start + value->length, end)
+                       : parent.start;
 
-  if (*at == '}' || *at == ']')
+  if (at == end || *at == '}' || *at == ']')
     return FALSE;
-  *value = read_value (at + 1);
-  if (key != NULL && value->start != NULL)
+  at = safeguard_json_skip_space (at + 1, end);
+  if (key != NULL)
     {
-      *key = *value;
-      *value = read_value (skip_space (key->start + key->length) + 1);
+      *key = (HttpJson){at, 0};
+      if ((at = safeguard_json_skip_key (at, end, &key->length)) == NULL)
+        return FALSE;
     }
+
+  const char *after = safeguard_json_skip_value (at, end);
+
+  while (after > at && g_ascii_isspace (after[-1]))
+    after--;
+  *value = (HttpJson){after > at ? at : NULL, (gsize)(after - at)};
 
   return value->start != NULL;
 }

@@ -13,7 +13,7 @@ if has_http
   # Everything but the network, for the fuzz target too.
   http_answer_dep = declare_dependency(
     sources: [files('http-answer.c', 'http-json.c', 'http-output.c'), http_generated[0]],
-    include_directories: '.',
+    include_directories: ['.', '../../src/base'],
     dependencies: json_dep)
 
   http_server = executable('safeguard-http', 'http-main.c', 'http-server.c',

@@ -14,6 +14,7 @@
 #include "safeguard-encoding-private.h"
 #include "safeguard-file-private.h"
 #include "safeguard-json-private.h"
+#include "safeguard-json-scan-private.h"
 #include "safeguard-lines-private.h"
 #include "safeguard-request-private.h"
 
@@ -338,36 +339,12 @@ judge_line (Asked *asked, char *line, gsize length, guint number)
   return !safeguard_door_line_is_error (text);
 }
 
-/* Finds the comma or bracket after a value in a list. */
+/* Finds the comma or bracket after a case in a list. A stray brace is an error in that case. */
 static const char *
-end_of_value (const char *from, const char *end)
+end_of_case (const char *from, const char *end)
 {
-  guint depth = 0;
-  gboolean quoted = FALSE;
-
-  for (; from < end; from++)
-    if (quoted)
-      {
-        quoted = *from != '"';
-        from += *from == '\\' && from + 1 < end;
-      }
-    else if (depth == 0 && (*from == ',' || *from == ']'))
-      return from;
-    else if (*from == '"')
-      quoted = TRUE;
-    else if (*from == '{' || *from == '[')
-      depth++;
-    else if ((*from == '}' || *from == ']') && depth > 0)
-      depth--;
-
-  return end;
-}
-
-static const char *
-skip_blanks (const char *from, const char *end, guint *line)
-{
-  for (; from < end && *from != '\0' && strchr (" \t\r\n", *from) != NULL; from++)
-    *line += *from == '\n';
+  while ((from = safeguard_json_skip_value (from, end)) < end && *from == '}')
+    from++;
 
   return from;
 }
@@ -381,6 +358,16 @@ count_lines (const char *from, const char *end)
     n++;
 
   return n;
+}
+
+static const char *
+skip_blanks (const char *from, const char *end, guint *line)
+{
+  const char *to = safeguard_json_skip_space (from, end);
+
+  *line += count_lines (from, to);
+
+  return to;
 }
 
 /* Whether the list ends properly after its last case. */
@@ -412,7 +399,7 @@ judge_list (Asked *asked, GBytes *bytes)
   do
     {
       from = skip_blanks (from + 1, end, &line);
-      const char *stop = end_of_value (from, end);
+      const char *stop = end_of_case (from, end);
 
       if (stop > from
           && !judge_line (asked, g_strndup (from, (gsize)(stop - from)), (gsize)(stop - from),

@@ -27,13 +27,15 @@ typedef struct
 static gboolean
 find_in_list (const char *whole, const char *list, const char *end, Slot *slot, const char **next)
 {
-  SafeguardScan scan = {.depth = 1, .before = ':'};
-  const guint outside = *whole == '[' ? 1 : 0;
+  SafeguardJsonScan scan = {.at = list, .end = end, .depth = 1};
+  const gssize outside = *whole == '[' ? 1 : 0;
   gboolean found = FALSE;
 
-  for (const char *c = list; c < end && safeguard_scan_step (&scan, *c); c++)
+  while (safeguard_scan_step (&scan))
     {
-      if (*c == ']' && scan.depth == 1 && !scan.in_text && !found)
+      const char *c = scan.mark;
+
+      if (*c == ']' && scan.depth == 1 && !found)
         {
           *slot = (Slot){.at = c,
                          .rest = c,
@@ -75,10 +77,11 @@ find_slot (const char *text, const char *end, Slot *slot)
   for (const char *from = safeguard_scan_blank (text, end); from < end;
        from = safeguard_scan_blank (next, end))
     {
-      const char *list = *from == '[' ? from : safeguard_scan_events (from, end);
-
       if (*from != '{' && *from != '[')
         return FALSE;
+
+      const char *list = *from == '[' ? from : safeguard_scan_events (from, end);
+
       if (list != NULL)
         {
           if (!find_in_list (from, list, end, slot, &next) || !is_json (from, next))

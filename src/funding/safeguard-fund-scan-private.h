@@ -3,21 +3,13 @@
  * marks. */
 #pragma once
 
-#include <glib.h>
+#include "safeguard-json-scan-private.h"
 #include "safeguard-text-private.h"
 
-/* The state of a scan, one character at a time. */
-typedef struct
-{
-  guint depth; /* how many brackets are open */
-  gboolean in_text;
-  gboolean escaped; /* by a backslash, in a string */
-  char before;      /* the last significant character */
-} SafeguardScan;
-
-/* Returns FALSE if the value cannot continue: a string is still open at the end of a line, or a map
- * appears instead of a key. That happens after an incomplete line. */
-gboolean safeguard_scan_step (SafeguardScan *scan, char letter);
+/* Moves to the next mark of a scan that began at a bracket. Returns FALSE if the value cannot
+ * continue: the text ends, a string is still open at the end of a line, or a map appears instead of
+ * a key. That happens after an incomplete line. */
+gboolean safeguard_scan_step (SafeguardJsonScan *scan);
 /* Skips spaces, commas and the byte order marks of appended files. */
 const char *safeguard_scan_blank (const char *c, const char *end);
 /* The position after the map that starts at @from, or NULL if it is not closed. */

@@ -17,58 +17,33 @@ safeguard_scan_blank (const char *c, const char *end)
   return c;
 }
 
-static inline gboolean
-step (SafeguardScan *scan, char letter)
+static gboolean
+follows_colon (const char *at)
 {
-  if (scan->in_text)
-    {
-      scan->in_text = scan->escaped || letter != '"';
-      scan->escaped = !scan->escaped && letter == '\\';
-      return letter != '\n';
-    }
-  /* Most characters outside strings are digits, commas and colons. */
-  if (letter > '"' && letter < '[')
-    {
-      scan->before = letter;
-      return TRUE;
-    }
-  if (letter == '{' && scan->depth == 1 && scan->before != ':')
-    return FALSE;
-  if (letter == '"')
-    scan->in_text = TRUE;
-  else if (letter == '{' || letter == '[')
-    scan->depth++;
-  else if (letter == '}' || letter == ']')
-    scan->depth--;
-  if (!g_ascii_isspace (letter))
-    scan->before = letter;
+  while (g_ascii_isspace (at[-1]))
+    at--;
 
-  return TRUE;
+  return at[-1] == ':';
 }
 
 gboolean
-safeguard_scan_step (SafeguardScan *scan, char letter)
+safeguard_scan_step (SafeguardJsonScan *scan)
 {
-  return step (scan, letter);
+  char mark = safeguard_json_scan_next (scan, SAFEGUARD_STRING_ON_ONE_LINE);
+
+  return mark != '\0' && !scan->is_cut
+         && (mark != '{' || scan->depth != 2 || follows_colon (scan->mark));
 }
 
 /* Stops when more than @deepest brackets are open. */
 static const char *
-find_end (const char *from, const char *end, guint deepest)
+find_end (const char *from, const char *end, gssize deepest)
 {
-  SafeguardScan scan = {0};
+  SafeguardJsonScan scan = {.at = from, .end = end};
 
-  for (const char *c = from; c < end; c++)
-    {
-      /* Most characters are inside strings, and can be skipped. */
-      if (scan.in_text && !scan.escaped)
-        while (c + 1 < end && *c != '"' && *c != '\\' && *c != '\n')
-          c++;
-      if (!step (&scan, *c) || scan.depth > deepest)
-        return NULL;
-      if (scan.depth == 0)
-        return c + 1;
-    }
+  while (safeguard_scan_step (&scan) && scan.depth <= deepest)
+    if (scan.depth == 0)
+      return scan.at;
 
   return NULL;
 }
@@ -76,7 +51,7 @@ find_end (const char *from, const char *end, guint deepest)
 const char *
 safeguard_scan_end (const char *from, const char *end)
 {
-  return find_end (from, end, G_MAXUINT);
+  return find_end (from, end, G_MAXSSIZE);
 }
 
 const char *
@@ -84,7 +59,7 @@ safeguard_scan_event (const char *from, const char *end)
 {
   const char *to = find_end (from, end, SAFEGUARD_DOCUMENT_MAX_DEPTH);
 
-  return to != NULL ? to : find_end (from, safeguard_text_find_line_end (from, end), G_MAXUINT);
+  return to != NULL ? to : find_end (from, safeguard_text_find_line_end (from, end), G_MAXSSIZE);
 }
 
 /* Whether the key of the list at @list shows that it has the fund's events. */
@@ -111,16 +86,12 @@ is_events (const char *from, const char *list)
 const char *
 safeguard_scan_events (const char *from, const char *end)
 {
-  SafeguardScan scan = {0};
+  SafeguardJsonScan scan = {.at = from, .end = end};
 
-  for (const char *c = from; c < end; c++)
-    {
-      if (!scan.in_text && scan.depth == 1 && *c == '[' && is_events (from, c))
-        return c;
-      if (!safeguard_scan_step (&scan, *c) || scan.depth == 0
-          || scan.depth > SAFEGUARD_DOCUMENT_MAX_DEPTH)
-        return NULL;
-    }
+  while (safeguard_scan_step (&scan) && scan.depth > 0
+         && scan.depth <= SAFEGUARD_DOCUMENT_MAX_DEPTH)
+    if (scan.depth == 2 && *scan.mark == '[' && is_events (from, scan.mark))
+      return scan.mark;
 
   return NULL;
 }

@@ -276,13 +276,14 @@ static SafeguardDocument *
 close_list (SafeguardFundText *self, SafeguardTextPart *part, GError **error)
 {
   const char *from = self->whole != NULL ? self->whole : self->opened;
-  const char *close = self->next, *to = close;
-  SafeguardScan scan = {.depth = self->whole != NULL ? 2 : 1};
+  const char *close = self->next;
+  SafeguardJsonScan scan = {.at = close, .end = self->end, .depth = self->whole != NULL ? 2 : 1};
   g_autoptr (GString) frame = g_string_new (NULL);
 
-  while (to < self->end && safeguard_scan_step (&scan, *to) && scan.depth > 0)
-    to++;
-  self->next = MIN (to + 1, self->end);
+  while (scan.depth > 0 && safeguard_scan_step (&scan))
+    continue;
+  /* The parser needs the line feed that ended a string, to report it. */
+  self->next = scan.is_cut && scan.at < self->end ? scan.at + 1 : scan.at;
   g_string_append_len (frame, from, self->opened + 1 - from);
   append_blank (frame, self->opened + 1, close);
   g_string_append_len (frame, close, self->next - close);
