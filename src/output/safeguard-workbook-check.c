@@ -5,9 +5,6 @@
 
 #include "safeguard-workbook-part-private.h"
 
-/* 1 January 1981. libxlsxwriter dates every part in 1980, and other programs use the clock. */
-#define END_OF_1980 347155200
-
 /* Follows the tags of one part. A full XML parser would nearly double the time that a workbook
  * takes. It is not needed, because libxlsxwriter escapes "<" and ">" everywhere else. */
 typedef struct
@@ -112,32 +109,4 @@ safeguard_workbook_is_complete (GBytes *book, guint64 n_values)
   g_clear_pointer (&zip, zip_discard);
 
   return is_whole && n_found == n_values;
-}
-
-static gboolean
-has_original_dates (zip_t *zip)
-{
-  zip_stat_t part;
-
-  for (zip_int64_t i = 0; i < zip_get_num_entries (zip, 0); i++)
-    if (zip_stat_index (zip, (zip_uint64_t)i, 0, &part) != 0 || part.mtime >= END_OF_1980)
-      return FALSE;
-
-  return TRUE;
-}
-
-gboolean
-safeguard_workbook_is_from_1_2 (GBytes *book)
-{
-  zip_t *zip = safeguard_zip_open (book);
-  zip_file_t *part
-      = zip != NULL && has_original_dates (zip) ? zip_fopen (zip, "docProps/core.xml", 0) : NULL;
-  char text[2048] = "";
-  gboolean is_read = part != NULL && zip_fread (part, text, sizeof text - 1) > 0;
-
-  g_clear_pointer (&part, zip_fclose);
-  g_clear_pointer (&zip, zip_discard);
-
-  return is_read && strstr (text, "<cp:lastModifiedBy>" SAFEGUARD_WORKBOOK_AUTHOR "<") != NULL
-         && strstr (text, SAFEGUARD_WORKBOOK_DESCRIPTION) == NULL;
 }

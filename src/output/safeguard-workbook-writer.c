@@ -495,8 +495,8 @@ safeguard_workbook_writer_new (GError **error)
   g_autoptr (GError) cause = NULL;
   SafeguardWorkbookWriter *self = g_new0 (SafeguardWorkbookWriter, 1);
   lxw_workbook_options options = {.constant_memory = LXW_TRUE, .tmpdir = (char *)g_get_tmp_dir ()};
-  lxw_doc_properties properties = {.author = (char *)SAFEGUARD_WORKBOOK_AUTHOR,
-                                   .comments = (char *)SAFEGUARD_WORKBOOK_DESCRIPTION};
+  lxw_doc_properties properties
+      = {.author = (char *)"libsafeguard", .comments = (char *)"Made with libsafeguard"};
 
 #if PACKS_IN_MEMORY
   options.output_buffer = &self->packed;

@@ -29,9 +29,9 @@ def find_uid(record, date):
     return uid
 
 
-def old_uid(timescale, place=1, area='leeds'):
+def old_uid(timescale, place=1):
     """The UID that version 1.3 gave."""
-    return str(uuid.uuid5(uuid.uuid5(uuid.NAMESPACE_DNS, 'safeguard.invalid'), f'{area}\nr-1\n{timescale}\n{place}\n'))
+    return str(uuid.uuid5(uuid.uuid5(uuid.NAMESPACE_DNS, 'safeguard.invalid'), f'leeds\nr-1\n{timescale}\n{place}\n'))
 
 
 def old_file(*uids):
@@ -70,16 +70,6 @@ class Calendar(unittest.TestCase):
             record.add('raised', at='2026-12-21')
             answer = DOOR.ask('dispute', input=json.loads(record.to_json()), at=TODAY)
             self.assertEqual(answer['clocks'][0]['id'], timescale, area)
-
-    def test_a_regions_process_cancels_the_models_dates(self):
-        for area in 'camden', 'calderdale', 'bradford', 'bolton':
-            record = safeguard.Area.open(area, now=TODAY).create('dispute', 'r-1')
-            record.add('raised', at='2026-12-21')
-            first, second = (old_uid(f'model-stage-{stage}', area=area) for stage in (1, 2))
-            self.assertFalse({first, second} & set(calendar(record)))
-            self.assertIsNone(calendar(record, earlier=old_file(first))[first])
-            record.add('escalated')
-            self.assertIsNone(calendar(record, earlier=old_file(second))[second])
 
     def test_a_corrected_agency_is_cancelled(self):
         self.record.correct(self.asked, 'Wrong agency', agencies=['probation'])

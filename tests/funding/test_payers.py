@@ -167,12 +167,12 @@ class OlderEntries(TwoTrusts):
         self.assertEqual(self.moves(), [(f'Entry {id}', first, second)])
 
     def test_a_repeated_request_is_recognised(self):
-        for stored, sent, code in (({'from_': 'nhs-trust'}, (NORTH, {}), 'duplicate-event'),
-                                   ({'from_': 'nhs-trust'}, (SOUTH, {}), 'duplicate-id'),
-                                   ({'heading': HEADING}, ('', {'heading': HEADING}), 'duplicate-event'),
-                                   ({'heading': HEADING}, (SOUTH, {'heading': HEADING}), 'duplicate-id')):
+        for stored, sent, code in ((('nhs-trust', {}), (NORTH, {}), 'duplicate-event'),
+                                   (('nhs-trust', {}), (SOUTH, {}), 'duplicate-id'),
+                                   (('', {'heading': HEADING}), ('', {'heading': HEADING}), 'duplicate-event'),
+                                   (('', {'heading': HEADING}), (SOUTH, {'heading': HEADING}), 'duplicate-id')):
             self.setUp()
-            id = self.load(**stored)
+            id = self.add('received', stored[0], **stored[1])
             self.retype()
             with self.assertRaises(safeguard.Error) as caught:
                 self.add('received', sent[0], id=id, **sent[1])

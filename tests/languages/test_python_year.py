@@ -161,21 +161,17 @@ class YearTest(unittest.TestCase):
                 for part, content in parts:
                     book.writestr(part if keep_dates else part.filename, content.replace(*change))
 
-        as_in_1_2 = (b'<dc:description>Made with libsafeguard</dc:description>', b'')
+        no_description = (b'<dc:description>Made with libsafeguard</dc:description>', b'')
         with tempfile.TemporaryDirectory() as folder:
             path = pathlib.Path(folder, 'year.xlsx')
             self.year.to_workbook(path)
-            for change, keep_dates in (((b'Police', b'Health'), True), (as_in_1_2, False)):
+            for change, keep_dates in (((b'Police', b'Health'), True), (no_description, False), (no_description, True)):
                 save_again(change, keep_dates)
                 before = path.read_bytes()
                 self.assertRaises(safeguard.Error, self.year.to_workbook, path)
                 self.assertRaises(safeguard.Error, self.year.to_workbook, path, force='no')
                 self.assertEqual(path.read_bytes(), before)
                 self.year.to_workbook(path, force=True)
-            save_again(as_in_1_2, True)
-            before = path.read_bytes()
-            self.year.to_workbook(path)
-            self.assertNotEqual(path.read_bytes(), before)
             self.assertRaises(safeguard.Error, self.year.to_workbook, f'{path}\0.old')
 
     def test_the_empty_workbook_is_read_again(self):

@@ -79,7 +79,6 @@ test_cells (void)
   /* Two headings, five cells and three choices. A lost row can leave the XML well-formed. */
   g_assert_true (safeguard_workbook_is_complete (book, 10));
   g_assert_false (safeguard_workbook_is_complete (book, 11));
-  g_assert_false (safeguard_workbook_is_from_1_2 (book));
 }
 
 static void
