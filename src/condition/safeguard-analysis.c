@@ -4,7 +4,6 @@
 #include "safeguard-counted-private.h"
 #include "safeguard-regions-private.h"
 #include "safeguard-table-inside-private.h"
-#include "safeguard-table-names-private.h"
 
 void
 safeguard_region_free (SafeguardRegion *self)
@@ -35,7 +34,7 @@ safeguard_overlap_free (SafeguardOverlap *self)
 }
 
 SafeguardRegions *
-safeguard_table_find_silent (const SafeguardTable *self)
+safeguard_table_find_silent (const SafeguardDecisionTable *self)
 {
   SafeguardRegions *regions = g_new0 (SafeguardRegions, 1);
   g_autoptr (GPtrArray) avoid = g_ptr_array_new ();
@@ -65,7 +64,7 @@ safeguard_table_find_silent (const SafeguardTable *self)
 }
 
 GArray *
-safeguard_table_find_impossible (const SafeguardTable *self)
+safeguard_table_find_impossible (const SafeguardDecisionTable *self)
 {
   GArray *rows = g_array_new (FALSE, FALSE, sizeof (guint));
 
@@ -78,7 +77,7 @@ safeguard_table_find_impossible (const SafeguardTable *self)
 
 /* Whether no case within @domains escapes the rows @among, nor the terms already in @avoid. */
 static gboolean
-leaves_no_case (const SafeguardTable *self,
+leaves_no_case (const SafeguardDecisionTable *self,
                 guint row,
                 guint64 *domains,
                 GPtrArray *avoid,
@@ -97,7 +96,7 @@ leaves_no_case (const SafeguardTable *self,
 
 /* Whether rows @among fire wherever the term, and @and if it is not NULL, holds. */
 static gboolean
-is_term_covered (const SafeguardTable *self,
+is_term_covered (const SafeguardDecisionTable *self,
                  guint row,
                  const SafeguardTerm *term,
                  const SafeguardTerm *and,
@@ -127,7 +126,7 @@ is_term_covered (const SafeguardTable *self,
 }
 
 gboolean
-safeguard_table_is_covered (const SafeguardTable *self,
+safeguard_table_is_covered (const SafeguardDecisionTable *self,
                             guint row,
                             const gboolean *among,
                             gint64 *budget)
@@ -142,8 +141,11 @@ safeguard_table_is_covered (const SafeguardTable *self,
 }
 
 gboolean
-safeguard_table_are_both_covered (
-    const SafeguardTable *self, guint row, guint other, const gboolean *among, gint64 *budget)
+safeguard_table_are_both_covered (const SafeguardDecisionTable *self,
+                                  guint row,
+                                  guint other,
+                                  const gboolean *among,
+                                  gint64 *budget)
 {
   const SafeguardTerms *own = self->terms[row].maybe, *others = self->terms[other].maybe;
 
@@ -158,7 +160,7 @@ safeguard_table_are_both_covered (
 
 /* Whether rows that outrank it fire wherever the row may. */
 static gboolean
-is_shadowed (const SafeguardTable *self, guint row, gint64 *budget)
+is_shadowed (const SafeguardDecisionTable *self, guint row, gint64 *budget)
 {
   g_autofree gboolean *among = g_new0 (gboolean, self->n_rows);
 
@@ -170,7 +172,7 @@ is_shadowed (const SafeguardTable *self, guint row, gint64 *budget)
 }
 
 GArray *
-safeguard_table_find_shadowed (const SafeguardTable *self, gint64 *budget)
+safeguard_table_find_shadowed (const SafeguardDecisionTable *self, gint64 *budget)
 {
   GArray *rows = g_array_new (FALSE, FALSE, sizeof (guint));
 
@@ -183,7 +185,7 @@ safeguard_table_find_shadowed (const SafeguardTable *self, gint64 *budget)
 
 /* The cells as a text; NULL if no case of them meets both terms. */
 static char *
-find_case_of_both (const SafeguardTable *self,
+find_case_of_both (const SafeguardDecisionTable *self,
                    const SafeguardTerm *one,
                    const SafeguardTerm *two,
                    gint64 *budget)
@@ -212,7 +214,7 @@ find_case_of_both (const SafeguardTable *self,
 
 /* The first case in which alternatives of both rows hold, as text; NULL if there is none. */
 static char *
-find_common (const SafeguardTable *self, guint first, guint second, gint64 *budget)
+find_common (const SafeguardDecisionTable *self, guint first, guint second, gint64 *budget)
 {
   const SafeguardTerms *a = self->terms[first].maybe, *b = self->terms[second].maybe;
   char *text = NULL;
@@ -228,7 +230,7 @@ find_common (const SafeguardTable *self, guint first, guint second, gint64 *budg
 }
 
 GPtrArray *
-safeguard_table_find_overlaps (const SafeguardTable *self, gint64 *budget)
+safeguard_table_find_overlaps (const SafeguardDecisionTable *self, gint64 *budget)
 {
   GPtrArray *overlaps = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_overlap_free);
 

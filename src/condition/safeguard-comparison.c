@@ -4,7 +4,6 @@
 #include "safeguard-table-inside-private.h"
 
 #include <string.h>
-#include "safeguard-table-names-private.h"
 
 /* The two tables over one vocabulary, with answers for ranks, so that equal ranks are equal
  * answers. */
@@ -16,7 +15,7 @@ typedef struct
   GArray *own[2];     /* of guint: the answer of each row, in order of precedence */
   gint32 *ranks;      /* of each answer, from 1 */
   gboolean ordered;   /* the higher rank comes first in both */
-  SafeguardTable *tables[2];
+  SafeguardDecisionTable *tables[2];
 } Comparison;
 
 static guint
@@ -43,7 +42,7 @@ static void
 list_answers (Comparison *self, guint side)
 {
   const SafeguardComparedTable *compared = self->sides[side];
-  guint n = compared->table != NULL ? safeguard_table_get_n_rows (compared->table) : 0;
+  guint n = compared->table != NULL ? safeguard_decision_table_get_n_rows (compared->table) : 0;
 
   self->own[side] = g_array_new (FALSE, FALSE, sizeof (guint));
   for (guint i = 0; i < n; i++)
@@ -116,7 +115,7 @@ picks_highest (const SafeguardComparedTable *side)
 static SafeguardPick
 choose_pick (const Comparison *self, guint side)
 {
-  const SafeguardTable *table = self->sides[side]->table;
+  const SafeguardDecisionTable *table = self->sides[side]->table;
 
   if (picks_highest (self->sides[0]) && picks_highest (self->sides[1]) && self->ordered)
     return SAFEGUARD_PICK_HIGHEST;

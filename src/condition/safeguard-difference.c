@@ -7,12 +7,11 @@
 #include "safeguard-table-inside-private.h"
 
 #include <string.h>
-#include "safeguard-table-names-private.h"
 
 /* Two tables over one vocabulary, their conditions brought to common cells. */
 typedef struct
 {
-  const SafeguardTable *tables[2];
+  const SafeguardDecisionTable *tables[2];
   SafeguardRowTerms *terms[2];
   SafeguardPartition *partition;
   SafeguardMatch *matches[2];
@@ -159,7 +158,7 @@ add_clauses (Comparison *self,
 static void
 compare_rank (Comparison *self, guint table, gint32 rank, gboolean maybe)
 {
-  const SafeguardTable *one = self->tables[table];
+  const SafeguardDecisionTable *one = self->tables[table];
   g_autoptr (GPtrArray) avoid = g_ptr_array_new ();
   g_autoptr (GPtrArray) others = g_ptr_array_new ();
   SafeguardRemainder remainder;
@@ -477,7 +476,9 @@ compare (Comparison *self)
 }
 
 SafeguardRegions *
-safeguard_table_find_difference (const SafeguardTable *a, const SafeguardTable *b, GError **error)
+safeguard_table_find_difference (const SafeguardDecisionTable *a,
+                                 const SafeguardDecisionTable *b,
+                                 GError **error)
 {
   Comparison self = {{a, b}};
   SafeguardRegions *regions = NULL;

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-counted-private.h"
 #include "safeguard-table-inside-private.h"
-#include "safeguard-table-names-private.h"
 
 /* Which terms each state of each fact kills, and which wait while it is unknown, as sets of bits;
  * for flags four at a time. Evaluation is then a handful of ORs. */
@@ -47,7 +46,7 @@ flag_tables_add (SafeguardFlagTables *tables, const SafeguardEngine *engine, gui
 
 static void
 value_tables_init (SafeguardValueTables *tables,
-                   const SafeguardTable *table,
+                   const SafeguardDecisionTable *table,
                    guint fact,
                    guint n_words)
 {
@@ -68,7 +67,7 @@ value_tables_init (SafeguardValueTables *tables,
 
 /* The tables of a number or choice, made when the first literal asks for it. */
 static SafeguardValueTables *
-find_value_tables (SafeguardTable *table, guint fact)
+find_value_tables (SafeguardDecisionTable *table, guint fact)
 {
   SafeguardEngine *engine = &table->engine;
   guint slot = safeguard_vocabulary_get_slot (table->vocabulary, fact);
@@ -83,7 +82,7 @@ find_value_tables (SafeguardTable *table, guint fact)
 }
 
 static void
-add_literal (SafeguardTable *table, const SafeguardLiteral *literal, guint term)
+add_literal (SafeguardDecisionTable *table, const SafeguardLiteral *literal, guint term)
 {
   SafeguardEngine *engine = &table->engine;
   guint n_cells = table->partition->facts[literal->fact].n_cells;
@@ -115,7 +114,7 @@ add_literal (SafeguardTable *table, const SafeguardLiteral *literal, guint term)
 
 /* A row that can never fire, and a counted term, keep their place by a term that is not real. */
 static guint
-lay_out (SafeguardTable *table, guint row, const SafeguardTerms *terms, guint next)
+lay_out (SafeguardDecisionTable *table, guint row, const SafeguardTerms *terms, guint next)
 {
   SafeguardEngine *engine = &table->engine;
   guint n_terms = MAX (terms->len, 1);
@@ -140,7 +139,7 @@ lay_out (SafeguardTable *table, guint row, const SafeguardTerms *terms, guint ne
 
 /* The bit of one flag that must be present for @term to hold, or 0. */
 static guint64
-fold_term (const SafeguardTable *table, const SafeguardTerm *term)
+fold_term (const SafeguardDecisionTable *table, const SafeguardTerm *term)
 {
   for (guint i = 0; safeguard_term_is_plain (term) && i < term->n_literals; i++)
     {
@@ -156,7 +155,7 @@ fold_term (const SafeguardTable *table, const SafeguardTerm *term)
 }
 
 guint64
-safeguard_table_fold_needed (const SafeguardTable *self)
+safeguard_table_fold_needed (const SafeguardDecisionTable *self)
 {
   guint64 all = 0;
 
@@ -202,7 +201,7 @@ count_literals (const SafeguardTerms *terms)
 }
 
 static void
-ask_facts (SafeguardTable *table, const GPtrArray *literals)
+ask_facts (SafeguardDecisionTable *table, const GPtrArray *literals)
 {
   g_autofree gboolean *asked = g_new0 (gboolean, (gsize)table->partition->n_facts + 1);
 
@@ -221,7 +220,9 @@ ask_facts (SafeguardTable *table, const GPtrArray *literals)
 
 /* Whether each of the literals is a flag that is asked once. Adds them to the row. */
 static gboolean
-take_flags (const SafeguardTable *table, const SafeguardTerm *term, SafeguardCountedRow *row)
+take_flags (const SafeguardDecisionTable *table,
+            const SafeguardTerm *term,
+            SafeguardCountedRow *row)
 {
   guint n_words = table->engine.n_flag_words;
 
@@ -253,7 +254,7 @@ take_flags (const SafeguardTable *table, const SafeguardTerm *term, SafeguardCou
 
 /* Rows that have a counted term are not judged by sets of bits. */
 static void
-list_counted (SafeguardTable *table)
+list_counted (SafeguardDecisionTable *table)
 {
   SafeguardEngine *engine = &table->engine;
   g_autoptr (GPtrArray) literals = g_ptr_array_new ();
@@ -280,7 +281,7 @@ list_counted (SafeguardTable *table)
 }
 
 static void
-count_terms (SafeguardTable *table)
+count_terms (SafeguardDecisionTable *table)
 {
   SafeguardEngine *engine = &table->engine;
 
@@ -300,14 +301,14 @@ count_terms (SafeguardTable *table)
 }
 
 static gboolean
-asks_little (const SafeguardTable *table)
+asks_little (const SafeguardDecisionTable *table)
 {
   return table->n_rows == 1 && !table->engine.has_gaps && table->engine.n_words == 1
          && count_literals (table->terms[0].maybe) <= FEW_LITERALS;
 }
 
 void
-safeguard_engine_build (SafeguardTable *table)
+safeguard_engine_build (SafeguardDecisionTable *table)
 {
   SafeguardEngine *engine = &table->engine;
 
@@ -321,7 +322,7 @@ safeguard_engine_build (SafeguardTable *table)
 }
 
 static void
-fill (SafeguardTable *table)
+fill (SafeguardDecisionTable *table)
 {
   SafeguardEngine *engine = &table->engine;
   guint next = 0;
@@ -348,9 +349,9 @@ fill (SafeguardTable *table)
 }
 
 void
-safeguard_engine_fill (const SafeguardTable *table)
+safeguard_engine_fill (const SafeguardDecisionTable *table)
 {
-  SafeguardTable *writable = (SafeguardTable *)table;
+  SafeguardDecisionTable *writable = (SafeguardDecisionTable *)table;
 
   if (!g_once_init_enter (&writable->engine.is_filled))
     return;

@@ -2,7 +2,6 @@
 #include "safeguard-table-inside-private.h"
 
 #include <string.h>
-#include "safeguard-table-names-private.h"
 
 /* The same evaluation as safeguard-match.c, of sets of cells: for the searches, which narrow facts
  * down step by step. */
@@ -26,7 +25,7 @@ safeguard_row_terms_get_state (const SafeguardRowTerms *terms, const guint64 *do
 }
 
 void
-safeguard_table_judge (const SafeguardTable *self,
+safeguard_table_judge (const SafeguardDecisionTable *self,
                        const SafeguardRowTerms *terms,
                        const guint64 *domains,
                        SafeguardMatch *match)
@@ -50,7 +49,7 @@ safeguard_table_judge (const SafeguardTable *self,
 }
 
 gboolean
-safeguard_table_is_settled (const SafeguardTable *self, const SafeguardMatch *match)
+safeguard_table_is_settled (const SafeguardDecisionTable *self, const SafeguardMatch *match)
 {
   guint end = self->n_rows;
 
@@ -76,7 +75,7 @@ safeguard_table_is_settled (const SafeguardTable *self, const SafeguardMatch *ma
 
 /* The first disputed row that leads elsewhere than the winner. */
 static gint32
-find_top (const SafeguardTable *self, const SafeguardMatch *match)
+find_top (const SafeguardDecisionTable *self, const SafeguardMatch *match)
 {
   for (guint i = (guint)match->disputed; i < self->n_rows; i++)
     if (safeguard_match_get_state (match, i) == SAFEGUARD_ROW_STATE_DISPUTED
@@ -87,7 +86,7 @@ find_top (const SafeguardTable *self, const SafeguardMatch *match)
 }
 
 SafeguardVerdict
-safeguard_table_get_verdict (const SafeguardTable *self, const SafeguardMatch *match)
+safeguard_table_get_verdict (const SafeguardDecisionTable *self, const SafeguardMatch *match)
 {
   SafeguardVerdict verdict = {match->outcome, match->winner >= 0, 0, 0};
 

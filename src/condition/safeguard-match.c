@@ -2,7 +2,6 @@
 #include "safeguard-table-inside-private.h"
 
 #include <string.h>
-#include "safeguard-table-names-private.h"
 
 /* The hot path. Nothing here allocates, and nothing but the match is written. */
 
@@ -137,7 +136,7 @@ collect_rows (
 /* Terms to rows, where a row has several or a gap. @killed and @open become what may hold and what
  * does. */
 static void
-reduce (const SafeguardTable *self, SafeguardMatch *match, guint64 *killed, guint64 *open)
+reduce (const SafeguardDecisionTable *self, SafeguardMatch *match, guint64 *killed, guint64 *open)
 {
   const SafeguardEngine *engine = &self->engine;
   guint n = self->n_row_words;
@@ -167,7 +166,7 @@ reduce (const SafeguardTable *self, SafeguardMatch *match, guint64 *killed, guin
 
 /* What the packed image leaves of each fact that counted rows ask. */
 static void
-find_cells (const SafeguardTable *self, const guint64 *words, guint64 *cells)
+find_cells (const SafeguardDecisionTable *self, const guint64 *words, guint64 *cells)
 {
   const SafeguardEngine *engine = &self->engine;
   const guint64 *absent = words + engine->n_flag_words, *known = absent + engine->n_flag_words;
@@ -213,7 +212,7 @@ count_flags (const SafeguardEngine *engine, const SafeguardCountedRow *row, cons
 }
 
 static void
-judge_counted (const SafeguardTable *self,
+judge_counted (const SafeguardDecisionTable *self,
                const guint64 *words,
                SafeguardMatch *match,
                guint64 *cells)
@@ -250,7 +249,7 @@ first_row (const guint64 *rows, guint n_words)
 /* What the unknown and the disputed rows before the winner make of it, where the first is picked:
  * those that lead to the same answer do not matter. */
 static SafeguardOutcome
-conclude_first (const SafeguardTable *self, SafeguardMatch *match)
+conclude_first (const SafeguardDecisionTable *self, SafeguardMatch *match)
 {
   guint end = match->winner >= 0 ? (guint)match->winner : self->n_rows;
   SafeguardOutcome outcome
@@ -275,7 +274,7 @@ conclude_first (const SafeguardTable *self, SafeguardMatch *match)
 }
 
 static SafeguardOutcome
-conclude_only (const SafeguardTable *self, SafeguardMatch *match)
+conclude_only (const SafeguardDecisionTable *self, SafeguardMatch *match)
 {
   guint count[SAFEGUARD_ROW_STATE_YES + 1] = {0};
 
@@ -298,7 +297,7 @@ conclude_only (const SafeguardTable *self, SafeguardMatch *match)
 /* Where the highest is picked, what is unknown above the winner does not take the answer away: it
  * is at least that. What is disputed above it does, since no fact will ever settle it. */
 static inline SafeguardOutcome
-conclude_highest (const SafeguardTable *self, const SafeguardMatch *match)
+conclude_highest (const SafeguardDecisionTable *self, const SafeguardMatch *match)
 {
   if (match->disputed >= 0
       && (match->winner < 0 || self->rows[match->disputed].rank > self->rows[match->winner].rank))
@@ -310,7 +309,7 @@ conclude_highest (const SafeguardTable *self, const SafeguardMatch *match)
 }
 
 static inline void
-conclude (const SafeguardTable *self, SafeguardMatch *match, guint n_words)
+conclude (const SafeguardDecisionTable *self, SafeguardMatch *match, guint n_words)
 {
   match->winner = first_row (match->bits, n_words);
   match->possible = first_row (match->bits + n_words, n_words);
@@ -325,14 +324,14 @@ conclude (const SafeguardTable *self, SafeguardMatch *match, guint n_words)
 }
 
 void
-safeguard_table_conclude (const SafeguardTable *self, SafeguardMatch *match)
+safeguard_table_conclude (const SafeguardDecisionTable *self, SafeguardMatch *match)
 {
   conclude (self, match, self->n_row_words);
 }
 
 /* One term a row: the set of terms is the set of rows. */
 static inline void
-match_direct (const SafeguardTable *self,
+match_direct (const SafeguardDecisionTable *self,
               const guint64 *words,
               SafeguardMatch *match,
               guint n_words)
@@ -351,7 +350,7 @@ match_direct (const SafeguardTable *self,
 }
 
 static void
-match_general (const SafeguardTable *self, const guint64 *words, SafeguardMatch *match)
+match_general (const SafeguardDecisionTable *self, const guint64 *words, SafeguardMatch *match)
 {
   guint n_words = self->engine.n_words;
   guint64 *killed = match->bits + 5 * self->n_row_words, *open = killed + n_words;
@@ -365,14 +364,14 @@ match_general (const SafeguardTable *self, const guint64 *words, SafeguardMatch 
 }
 
 static inline void
-ensure_filled (const SafeguardTable *self)
+ensure_filled (const SafeguardDecisionTable *self)
 {
   if (G_UNLIKELY (!g_atomic_pointer_get ((gsize *)&self->engine.is_filled)))
     safeguard_engine_fill (self);
 }
 
 void
-safeguard_table_match_words (const SafeguardTable *self,
+safeguard_table_match_words (const SafeguardDecisionTable *self,
                              const guint64 *words,
                              SafeguardMatch *match)
 {
@@ -390,7 +389,7 @@ safeguard_table_match_words (const SafeguardTable *self,
 }
 
 void
-safeguard_table_match (const SafeguardTable *self,
+safeguard_table_match (const SafeguardDecisionTable *self,
                        const SafeguardFacts *facts,
                        SafeguardMatch *match)
 {
@@ -400,7 +399,7 @@ safeguard_table_match (const SafeguardTable *self,
 }
 
 gboolean
-safeguard_table_is_met (const SafeguardTable *self, const SafeguardFacts *facts)
+safeguard_table_is_met (const SafeguardDecisionTable *self, const SafeguardFacts *facts)
 {
   const SafeguardEngine *engine = &self->engine;
 
@@ -425,7 +424,7 @@ safeguard_table_is_met (const SafeguardTable *self, const SafeguardFacts *facts)
 }
 
 gsize
-safeguard_table_get_match_size (const SafeguardTable *self)
+safeguard_table_get_match_size (const SafeguardDecisionTable *self)
 {
   gsize n_words = 5 * (gsize)self->n_row_words + 2 * (gsize)self->engine.n_words;
 
@@ -451,7 +450,9 @@ safeguard_match_get_state (const SafeguardMatch *match, guint position)
 }
 
 guint
-safeguard_table_list_yes (const SafeguardTable *self, const SafeguardMatch *match, guint16 *indexes)
+safeguard_table_list_yes (const SafeguardDecisionTable *self,
+                          const SafeguardMatch *match,
+                          guint16 *indexes)
 {
   guint n = 0;
 
@@ -463,7 +464,7 @@ safeguard_table_list_yes (const SafeguardTable *self, const SafeguardMatch *matc
 }
 
 void
-safeguard_table_match_batch (const SafeguardTable *self,
+safeguard_table_match_batch (const SafeguardDecisionTable *self,
                              const guint64 *images,
                              gsize n_cases,
                              SafeguardBatchResult *results,

@@ -7,14 +7,13 @@
 #include "safeguard-table-inside-private.h"
 
 #include <string.h>
-#include "safeguard-table-names-private.h"
 
 /* A question is a fact on which the outcome hinges in some completion of everything else: there are
  * a completion and two cells of the fact which are decided differently. */
 
 typedef struct
 {
-  const SafeguardTable *table;
+  const SafeguardDecisionTable *table;
   guint64 *domains; /* what is known; narrowed during the search, and restored */
   gint64 budget;
   SafeguardMatch *match; /* for the known facts if the highest is picked, otherwise scratch */
@@ -30,7 +29,7 @@ safeguard_table_question_free (SafeguardTableQuestion *self)
 }
 
 static SafeguardTerms *
-terms_of (const SafeguardTable *table, guint row, gboolean maybe)
+terms_of (const SafeguardDecisionTable *table, guint row, gboolean maybe)
 {
   return maybe ? table->terms[row].maybe : table->terms[row].sure;
 }
@@ -95,7 +94,7 @@ narrow_to (const Asker *asker, const SafeguardTerm *term, guint fact)
 static gboolean
 example_reaches (const Asker *asker, gint64 least, gboolean maybe)
 {
-  const SafeguardTable *table = asker->table;
+  const SafeguardDecisionTable *table = asker->table;
 
   for (guint row = 0; row < table->n_rows && table->rows[row].rank >= least; row++)
     if (safeguard_terms_get_state (terms_of (table, row, maybe), asker->example)
@@ -130,7 +129,7 @@ hinges_on (Asker *asker,
            guint64 without,
            gboolean maybe)
 {
-  const SafeguardTable *table = asker->table;
+  const SafeguardDecisionTable *table = asker->table;
   gboolean plain = safeguard_term_is_plain (term);
 
   /* The simplest case that meets the term is usually enough, which saves a search. */
@@ -227,7 +226,7 @@ term_hinges (Asker *asker, const SafeguardTerm *term, gint32 rank, guint fact, g
 static gboolean
 row_hinges (Asker *asker, guint row, guint fact)
 {
-  const SafeguardTable *table = asker->table;
+  const SafeguardDecisionTable *table = asker->table;
   guint n_sets
       = table->terms[row].sure == table->terms[row].maybe && !table->engine.has_gaps ? 1 : 2;
 
@@ -281,7 +280,7 @@ add_verdict (GArray *ranks, const SafeguardVerdict *verdict)
 static const SafeguardLiteral *
 find_branch (const Asker *asker, const SafeguardMatch *match)
 {
-  const SafeguardTable *table = asker->table;
+  const SafeguardDecisionTable *table = asker->table;
 
   for (guint row = 0; row < table->n_rows; row++)
     {
@@ -528,7 +527,7 @@ is_waited_for (const Asker *asker, const SafeguardTerms *terms, guint fact)
 static void
 add_open_facts (GPtrArray *questions, const Asker *asker)
 {
-  const SafeguardTable *table = asker->table;
+  const SafeguardDecisionTable *table = asker->table;
 
   for (guint fact = 0; fact < table->partition->n_facts; fact++)
     {
@@ -564,7 +563,7 @@ compare_questions (gconstpointer a, gconstpointer b)
 static void
 add_hinges (GPtrArray *questions, Asker *asker, const SafeguardFacts *facts)
 {
-  const SafeguardTable *table = asker->table;
+  const SafeguardDecisionTable *table = asker->table;
   g_autofree SafeguardTableQuestion **asked
       = g_new0 (SafeguardTableQuestion *, (gsize)table->partition->n_facts + 1);
   g_autoptr (GArray) ranks = NULL;
@@ -590,7 +589,7 @@ add_hinges (GPtrArray *questions, Asker *asker, const SafeguardFacts *facts)
 }
 
 GPtrArray *
-safeguard_table_questions (const SafeguardTable *self, const SafeguardFacts *facts)
+safeguard_table_questions (const SafeguardDecisionTable *self, const SafeguardFacts *facts)
 {
   g_autofree guint64 *domains = safeguard_partition_get_domains (self->partition, facts);
   g_autofree SafeguardMatch *match = safeguard_table_new_match (self);

@@ -6,7 +6,6 @@
 #include "safeguard-ways-private.h"
 
 #include <string.h>
-#include "safeguard-table-names-private.h"
 
 /* The fewest facts to change so that a rank prevails: iterative deepening over the number of
  * changes. At each step something stands in the way, and every way to remove it is tried: no row of
@@ -23,7 +22,7 @@
 
 typedef struct
 {
-  const SafeguardTable *table;
+  const SafeguardDecisionTable *table;
   gint32 rank;
   const guint *alike; /* see safeguard_table_list_alike() */
   guint64 *domains;
@@ -258,7 +257,7 @@ meet (Changer *changer, const SafeguardTerm *term, SafeguardTermState least, gui
 static void
 make_yes (Changer *changer, guint end, guint left)
 {
-  const SafeguardTable *table = changer->table;
+  const SafeguardDecisionTable *table = changer->table;
 
   for (guint row = 0; row < end; row++)
     {
@@ -334,7 +333,7 @@ find_term (const Changer *changer, const SafeguardTerms *terms, SafeguardTermSta
 static void
 lower_higher (Changer *changer, guint left)
 {
-  const SafeguardTable *table = changer->table;
+  const SafeguardDecisionTable *table = changer->table;
 
   for (guint row = 0; row < table->n_rows && table->rows[row].rank > changer->rank; row++)
     {
@@ -362,7 +361,7 @@ lower_higher (Changer *changer, guint left)
 static void
 clear_first (Changer *changer, guint left)
 {
-  const SafeguardTable *table = changer->table;
+  const SafeguardDecisionTable *table = changer->table;
 
   for (guint row = 0; row < table->n_rows; row++)
     {
@@ -384,7 +383,7 @@ clear_first (Changer *changer, guint left)
 static void
 clear_others (Changer *changer, guint yes, guint left)
 {
-  const SafeguardTable *table = changer->table;
+  const SafeguardDecisionTable *table = changer->table;
 
   for (guint row = 0; row < table->n_rows; row++)
     {
@@ -424,7 +423,7 @@ typedef struct
 static Standing
 judge_highest (const Changer *changer)
 {
-  const SafeguardTable *table = changer->table;
+  const SafeguardDecisionTable *table = changer->table;
   Standing standing = {FALSE, -1};
 
   for (guint row = 0; standing.yes < 0 && row < table->n_rows; row++)
@@ -446,7 +445,7 @@ judge_highest (const Changer *changer)
 static Standing
 judge (Changer *changer)
 {
-  const SafeguardTable *table = changer->table;
+  const SafeguardDecisionTable *table = changer->table;
   SafeguardVerdict verdict;
 
   if (table->pick == SAFEGUARD_PICK_HIGHEST)
@@ -461,7 +460,7 @@ judge (Changer *changer)
 static void
 go_on (Changer *changer, Standing standing, guint left)
 {
-  const SafeguardTable *table = changer->table;
+  const SafeguardDecisionTable *table = changer->table;
 
   if (standing.prevails)
     record (changer);
@@ -503,7 +502,7 @@ safeguard_table_steps_new (void)
 }
 
 static GArray *
-describe (const SafeguardTable *self, const SafeguardFacts *facts, const GArray *steps)
+describe (const SafeguardDecisionTable *self, const SafeguardFacts *facts, const GArray *steps)
 {
   GArray *changes = g_array_set_size (safeguard_table_steps_new (), steps->len);
 
@@ -553,7 +552,7 @@ safeguard_smallest_changes_free (SafeguardSmallestChanges *self)
 }
 
 SafeguardSmallestChanges *
-safeguard_table_smallest_changes (const SafeguardTable *self,
+safeguard_table_smallest_changes (const SafeguardDecisionTable *self,
                                   const SafeguardFacts *facts,
                                   gint32 rank)
 {

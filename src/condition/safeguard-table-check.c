@@ -5,7 +5,6 @@
 
 #include <string.h>
 #include "safeguard-node-remedy-private.h"
-#include "safeguard-table-names-private.h"
 
 /* A table of facts has thousands of combinations; the shortest few show an author where it is
  * silent. */
@@ -13,7 +12,7 @@
 
 typedef struct
 {
-  const SafeguardTable *table;
+  const SafeguardDecisionTable *table;
   const SafeguardTableCheck *about;
   GArray *rules; /* of SafeguardRule, by the index of a row */
   SafeguardIssueLog *log;
@@ -39,7 +38,7 @@ same_answer (const Check *self, guint a, guint b)
 
 /* All prime implicants say all of a condition: two that have the same are met by the same facts. */
 static gboolean
-same_cases (const SafeguardTable *self, guint a, guint b)
+same_cases (const SafeguardDecisionTable *self, guint a, guint b)
 {
   const SafeguardTerms *one = self->terms[a].maybe, *two = self->terms[b].maybe;
 
@@ -283,8 +282,8 @@ read_declared (const Check *self, GPtrArray *conditions)
 }
 
 /* The table with a row for each declared silence; NULL if that is too large to work out. */
-static SafeguardTable *
-add_declared (const SafeguardTable *self, const GPtrArray *conditions)
+static SafeguardDecisionTable *
+add_declared (const SafeguardDecisionTable *self, const GPtrArray *conditions)
 {
   guint n = self->n_rows + conditions->len;
   g_autofree SafeguardTableRow *rows = g_new0 (SafeguardTableRow, n + 1);
@@ -300,7 +299,7 @@ add_declared (const SafeguardTable *self, const GPtrArray *conditions)
 }
 
 static void
-list_silent (const Check *self, const SafeguardTable *table, const SafeguardNode *node)
+list_silent (const Check *self, const SafeguardDecisionTable *table, const SafeguardNode *node)
 {
   g_autoptr (SafeguardRegions) silent = safeguard_table_find_silent (table);
   guint n = silent->regions->len;
@@ -333,7 +332,7 @@ check_silence (const Check *self)
   if (self->about->silent == NULL || read_declared (self, conditions))
     return;
 
-  g_autoptr (SafeguardTable) table = add_declared (self->table, conditions);
+  g_autoptr (SafeguardDecisionTable) table = add_declared (self->table, conditions);
   list_silent (self, table != NULL ? table : self->table, node);
 }
 
@@ -373,7 +372,7 @@ check_end (const Check *self)
 }
 
 void
-safeguard_table_check (const SafeguardTable *self,
+safeguard_table_check (const SafeguardDecisionTable *self,
                        const SafeguardTableCheck *about,
                        SafeguardIssueLog *log)
 {

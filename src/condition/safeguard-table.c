@@ -6,7 +6,6 @@
 
 #include <string.h>
 #include "safeguard-table-used-private.h"
-#include "safeguard-table-names-private.h"
 
 static int
 compare_rank (gconstpointer a, gconstpointer b, gpointer data)
@@ -54,7 +53,7 @@ safeguard_table_row_clear (SafeguardTableRow *row)
 }
 
 static void
-mark_used (SafeguardTable *self, const SafeguardCondition *condition)
+mark_used (SafeguardDecisionTable *self, const SafeguardCondition *condition)
 {
   if (condition == NULL)
     return;
@@ -66,7 +65,7 @@ mark_used (SafeguardTable *self, const SafeguardCondition *condition)
 }
 
 static void
-list_ranks (SafeguardTable *self)
+list_ranks (SafeguardDecisionTable *self)
 {
   for (guint i = 0; i < self->n_rows; i++)
     {
@@ -260,7 +259,7 @@ order_rows (SafeguardPick pick, const SafeguardTableRow *rows, guint n_rows)
 }
 
 static gboolean
-compile_rows (SafeguardTable *self,
+compile_rows (SafeguardDecisionTable *self,
               const SafeguardTableRow *rows,
               guint n_rows,
               gint64 spread,
@@ -286,7 +285,7 @@ compile_rows (SafeguardTable *self,
   return self->terms != NULL;
 }
 
-SafeguardTable *
+SafeguardDecisionTable *
 safeguard_table_new (SafeguardVocabulary *vocabulary,
                      SafeguardPick pick,
                      const SafeguardTableRow *rows,
@@ -299,7 +298,7 @@ safeguard_table_new (SafeguardVocabulary *vocabulary,
                                      &work, error);
 }
 
-static SafeguardTable *
+static SafeguardDecisionTable *
 new_unfilled (SafeguardVocabulary *vocabulary,
               SafeguardPick pick,
               const SafeguardTableRow *rows,
@@ -308,7 +307,7 @@ new_unfilled (SafeguardVocabulary *vocabulary,
               gint64 *work,
               GError **error)
 {
-  g_autoptr (SafeguardTable) self = g_new0 (SafeguardTable, 1);
+  g_autoptr (SafeguardDecisionTable) self = g_new0 (SafeguardDecisionTable, 1);
   g_autofree SafeguardTableRow *ordered = order_rows (pick, rows, n_rows);
 
   self->vocabulary = safeguard_vocabulary_ref (vocabulary);
@@ -336,7 +335,7 @@ new_unfilled (SafeguardVocabulary *vocabulary,
   return g_steal_pointer (&self);
 }
 
-SafeguardTable *
+SafeguardDecisionTable *
 safeguard_table_new_within (SafeguardVocabulary *vocabulary,
                             SafeguardPick pick,
                             const SafeguardTableRow *rows,
@@ -345,7 +344,7 @@ safeguard_table_new_within (SafeguardVocabulary *vocabulary,
                             gint64 *work,
                             GError **error)
 {
-  SafeguardTable *self = new_unfilled (vocabulary, pick, rows, n_rows, spread, work, error);
+  SafeguardDecisionTable *self = new_unfilled (vocabulary, pick, rows, n_rows, spread, work, error);
 
   if (self != NULL)
     safeguard_engine_fill (self);
@@ -353,7 +352,7 @@ safeguard_table_new_within (SafeguardVocabulary *vocabulary,
   return self;
 }
 
-SafeguardTable *
+SafeguardDecisionTable *
 safeguard_table_compile (SafeguardVocabulary *vocabulary,
                          SafeguardPick pick,
                          const SafeguardTableRow *rows,
@@ -361,7 +360,7 @@ safeguard_table_compile (SafeguardVocabulary *vocabulary,
                          SafeguardIssueLog *log)
 {
   GError *error = NULL;
-  SafeguardTable *self
+  SafeguardDecisionTable *self
       = new_unfilled (vocabulary, pick, rows, n_rows, SAFEGUARD_TERMS_SPREAD_BUDGET,
                       safeguard_issue_log_get_work (log), &error);
 
@@ -374,7 +373,7 @@ safeguard_table_compile (SafeguardVocabulary *vocabulary,
 }
 
 void
-safeguard_table_free (SafeguardTable *self)
+safeguard_table_free (SafeguardDecisionTable *self)
 {
   if (self == NULL)
     return;
@@ -396,25 +395,25 @@ safeguard_table_free (SafeguardTable *self)
 }
 
 SafeguardVocabulary *
-safeguard_table_get_vocabulary (const SafeguardTable *self)
+safeguard_table_get_vocabulary (const SafeguardDecisionTable *self)
 {
   return self->vocabulary;
 }
 
 SafeguardPick
-safeguard_table_get_pick (const SafeguardTable *self)
+safeguard_table_get_pick (const SafeguardDecisionTable *self)
 {
   return self->pick;
 }
 
 guint
-safeguard_table_get_n_rows (const SafeguardTable *self)
+safeguard_decision_table_get_n_rows (const SafeguardDecisionTable *self)
 {
   return self->n_rows;
 }
 
 const SafeguardTableRow *
-safeguard_table_get_row (const SafeguardTable *self, guint position)
+safeguard_table_get_row (const SafeguardDecisionTable *self, guint position)
 {
   g_return_val_if_fail (position < self->n_rows, NULL);
 
@@ -422,7 +421,7 @@ safeguard_table_get_row (const SafeguardTable *self, guint position)
 }
 
 int
-safeguard_table_find (const SafeguardTable *self, const char *id)
+safeguard_table_find (const SafeguardDecisionTable *self, const char *id)
 {
   for (guint i = 0; i < self->n_rows; i++)
     if (strcmp (self->rows[i].id, id) == 0)
@@ -432,7 +431,7 @@ safeguard_table_find (const SafeguardTable *self, const char *id)
 }
 
 const gint32 *
-safeguard_table_get_ranks (const SafeguardTable *self, guint *n_ranks)
+safeguard_table_get_ranks (const SafeguardDecisionTable *self, guint *n_ranks)
 {
   *n_ranks = self->ranks->len;
 
@@ -440,13 +439,13 @@ safeguard_table_get_ranks (const SafeguardTable *self, guint *n_ranks)
 }
 
 gboolean
-safeguard_table_uses (const SafeguardTable *self, guint fact)
+safeguard_table_uses (const SafeguardDecisionTable *self, guint fact)
 {
   return fact < self->partition->n_facts && self->used[fact];
 }
 
 guint
-safeguard_table_find_used (const SafeguardTable *self, guint from)
+safeguard_table_find_used (const SafeguardDecisionTable *self, guint from)
 {
   guint n = self != NULL ? self->partition->n_facts : 0;
   const guint8 *found = from < n ? memchr (self->used + from, TRUE, n - from) : NULL;

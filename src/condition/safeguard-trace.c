@@ -2,7 +2,6 @@
 #include "safeguard-counted-private.h"
 #include "safeguard-explain-private.h"
 #include "safeguard-table-inside-private.h"
-#include "safeguard-table-names-private.h"
 
 static void
 clear_need (gpointer data)
@@ -14,7 +13,7 @@ clear_need (gpointer data)
 }
 
 static SafeguardTableTrace *
-row_trace_new (const SafeguardTable *self, guint position)
+row_trace_new (const SafeguardDecisionTable *self, guint position)
 {
   SafeguardTableTrace *trace = g_new (SafeguardTableTrace, 1);
 
@@ -38,7 +37,7 @@ safeguard_table_trace_free (SafeguardTableTrace *self)
 
 static void
 add_need (SafeguardTableTrace *trace,
-          const SafeguardTable *self,
+          const SafeguardDecisionTable *self,
           const SafeguardFacts *facts,
           const SafeguardLiteral *literal,
           gboolean met)
@@ -94,7 +93,7 @@ find_nearest (const SafeguardTerms *terms, const guint64 *domains)
 
 static void
 add_nearest (SafeguardTableTrace *trace,
-             const SafeguardTable *self,
+             const SafeguardDecisionTable *self,
              const SafeguardFacts *facts,
              const guint64 *domains,
              gboolean unmet_only)
@@ -133,7 +132,7 @@ add_asked (const SafeguardTerm *term, const guint64 *domains, guint64 *asked)
 /* Every fact that made the row fire: where several alternatives hold, the facts of all of them. */
 static void
 add_reasons (SafeguardTableTrace *trace,
-             const SafeguardTable *self,
+             const SafeguardDecisionTable *self,
              const SafeguardFacts *facts,
              const guint64 *domains,
              const SafeguardTerms *terms)
@@ -153,7 +152,9 @@ add_reasons (SafeguardTableTrace *trace,
 }
 
 static void
-add_readings (SafeguardTableTrace *trace, const SafeguardTable *self, const guint64 *domains)
+add_readings (SafeguardTableTrace *trace,
+              const SafeguardDecisionTable *self,
+              const guint64 *domains)
 {
   const SafeguardTableRow *row = &self->rows[trace->position];
   const SafeguardRowTerms *terms = &self->terms[trace->position];
@@ -174,7 +175,7 @@ add_readings (SafeguardTableTrace *trace, const SafeguardTable *self, const guin
 }
 
 gboolean
-safeguard_table_is_read_as_met (const SafeguardTable *self,
+safeguard_table_is_read_as_met (const SafeguardDecisionTable *self,
                                 const SafeguardFacts *facts,
                                 guint position)
 {
@@ -193,7 +194,7 @@ safeguard_table_is_read_as_met (const SafeguardTable *self,
 }
 
 static SafeguardTableTrace *
-trace_row (const SafeguardTable *self,
+trace_row (const SafeguardDecisionTable *self,
            const SafeguardFacts *facts,
            const guint64 *domains,
            guint position,
@@ -214,7 +215,9 @@ trace_row (const SafeguardTable *self,
 }
 
 SafeguardTableTrace *
-safeguard_table_trace_row (const SafeguardTable *self, const SafeguardFacts *facts, guint position)
+safeguard_table_trace_row (const SafeguardDecisionTable *self,
+                           const SafeguardFacts *facts,
+                           guint position)
 {
   g_autofree guint64 *domains = safeguard_partition_get_domains (self->partition, facts);
 
@@ -228,7 +231,7 @@ safeguard_table_trace_row (const SafeguardTable *self, const SafeguardFacts *fac
 }
 
 GPtrArray *
-safeguard_table_trace (const SafeguardTable *self, const SafeguardFacts *facts)
+safeguard_table_trace (const SafeguardDecisionTable *self, const SafeguardFacts *facts)
 {
   g_autofree guint64 *domains = safeguard_partition_get_domains (self->partition, facts);
   GPtrArray *traces = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_table_trace_free);
@@ -240,7 +243,9 @@ safeguard_table_trace (const SafeguardTable *self, const SafeguardFacts *facts)
 }
 
 GPtrArray *
-safeguard_table_why_not (const SafeguardTable *self, const SafeguardFacts *facts, gint32 rank)
+safeguard_table_why_not (const SafeguardDecisionTable *self,
+                         const SafeguardFacts *facts,
+                         gint32 rank)
 {
   g_autofree guint64 *domains = safeguard_partition_get_domains (self->partition, facts);
   GPtrArray *traces = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_table_trace_free);

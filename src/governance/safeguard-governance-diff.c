@@ -5,7 +5,7 @@
 
 #include "safeguard-phrase-private.h"
 #include "safeguard-provisions-diff-private.h"
-#include "safeguard-table-names-private.h"
+#include "safeguard-table-private.h"
 /* --- names: an agency that the other policy calls by another of its ids is the same */
 
 typedef struct
@@ -38,7 +38,7 @@ name_in_first (gconstpointer rules, const char *id)
 static const SafeguardTableRow *
 find_row (const SafeguardDecision *decision, guint index)
 {
-  for (guint i = 0; i < safeguard_table_get_n_rows (decision->table); i++)
+  for (guint i = 0; i < safeguard_decision_table_get_n_rows (decision->table); i++)
     if (safeguard_table_get_row (decision->table, i)->index == index)
       return safeguard_table_get_row (decision->table, i);
 

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "safeguard-stage-event-private.h"
-#include "safeguard-table-names-private.h"
+#include "safeguard-table-private.h"
 #include "safeguard-stage-words-private.h"
 
 static const SafeguardStageRule *
@@ -262,7 +262,7 @@ check_order (const SafeguardProcedure *self, SafeguardIssueLog *log)
 }
 
 static void
-check_when (const SafeguardTable *when,
+check_when (const SafeguardDecisionTable *when,
             const SafeguardNode *node,
             const char *what,
             const char *id,

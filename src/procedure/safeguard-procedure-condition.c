@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-procedure-inside-private.h"
-#include "safeguard-table-names-private.h"
+#include "safeguard-table-private.h"
 
 /* What conditions know beside the acts: after them in this order, and then each actor, who is a
  * party or is none: {party: police}. */
@@ -127,7 +127,7 @@ set_one_agency (const SafeguardProcedure *self,
 /* An act that is not on the record has not happened; who else is a party may be unknown. */
 static SafeguardFacts *
 make_facts (const SafeguardProcedure *self,
-            const SafeguardTable *when,
+            const SafeguardDecisionTable *when,
             const guint *counts,
             const SafeguardParties *parties)
 {
@@ -158,7 +158,7 @@ make_facts (const SafeguardProcedure *self,
 
 SafeguardRowState
 safeguard_procedure_judge (const SafeguardProcedure *self,
-                           const SafeguardTable *when,
+                           const SafeguardDecisionTable *when,
                            const guint *counts,
                            const SafeguardParties *parties)
 {

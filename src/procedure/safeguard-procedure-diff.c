@@ -8,7 +8,7 @@
 #include "safeguard-procedure-inside-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-stage-responder-private.h"
-#include "safeguard-table-names-private.h"
+#include "safeguard-table-private.h"
 #include "safeguard-typed-event-private.h"
 
 /* Two procedures, and which stage of the second each stage of the first is. */
@@ -242,7 +242,7 @@ compare_conditions (Comparison *self,
                     const SafeguardCitedTable *second,
                     GListModel *const citations[2])
 {
-  const SafeguardTable *one = first->table.table, *two = second->table.table;
+  const SafeguardDecisionTable *one = first->table.table, *two = second->table.table;
 
   if (one != NULL && two != NULL)
     safeguard_differences_add_tables (self->out, rule, first, second, NULL, NULL);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-stage-private.h"
-#include "safeguard-table-names-private.h"
+#include "safeguard-table-private.h"
 
 /* What may come next, worked out when it is asked for. */
 
@@ -14,7 +14,7 @@ typedef struct
 } Search;
 
 static SafeguardRowState
-judge (const Search *search, const SafeguardTable *when)
+judge (const Search *search, const SafeguardDecisionTable *when)
 {
   return safeguard_procedure_judge (search->procedure, when, search->progress->counts,
                                     search->parties);
@@ -121,9 +121,10 @@ matters_next (const Search *search, guint fact)
   here = safeguard_procedure_get_stage (search->procedure, (guint)search->progress->stage);
   for (guint i = 0; i < here->leads_to->len; i++)
     {
-      const SafeguardTable *when = safeguard_procedure_get_stage (
-                                       search->procedure, g_array_index (here->leads_to, guint, i))
-                                       ->when;
+      const SafeguardDecisionTable *when
+          = safeguard_procedure_get_stage (search->procedure,
+                                           g_array_index (here->leads_to, guint, i))
+                ->when;
 
       if (when != NULL && safeguard_table_uses (when, fact))
         return TRUE;

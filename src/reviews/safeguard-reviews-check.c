@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-analysis-private.h"
 #include "safeguard-reviews-private.h"
-#include "safeguard-table-names-private.h"
+#include "safeguard-table-private.h"
 
 /* The criteria side by side, though each is a table of its own: what none of them meets has no
  * answer unless a document says that there is nothing to do. NULL if a table of all is too large.
  */
-static SafeguardTable *
+static SafeguardDecisionTable *
 put_together (const SafeguardReviews *self)
 {
   guint n = self->criteria->len;
@@ -36,7 +36,7 @@ safeguard_reviews_check (SafeguardReviews *self, SafeguardIssueLog *log)
             : NULL,
       .every = TRUE,
   };
-  g_autoptr (SafeguardTable) table = self->criteria->len > 0 ? put_together (self) : NULL;
+  g_autoptr (SafeguardDecisionTable) table = self->criteria->len > 0 ? put_together (self) : NULL;
 
   if (table != NULL)
     safeguard_table_check (table, &about, log);

@@ -6,7 +6,7 @@
 #include "safeguard-reviews-private.h"
 
 #include <string.h>
-#include "safeguard-table-names-private.h"
+#include "safeguard-table-private.h"
 
 /* Criteria are compared by what follows from them together, so that it does not matter how a pack
  * names or divides them: whether an incident is notified, by whom, to whom, with which clocks. */
@@ -49,7 +49,7 @@ add_rows (const SafeguardReviews *self, guint index, GArray *rows)
 {
   const SafeguardCriterion *criterion = g_ptr_array_index (self->criteria, index);
 
-  for (guint i = 0; i < safeguard_table_get_n_rows (criterion->table); i++)
+  for (guint i = 0; i < safeguard_decision_table_get_n_rows (criterion->table); i++)
     {
       SafeguardTableRow row = *safeguard_table_get_row (criterion->table, i);
 
@@ -62,7 +62,7 @@ add_rows (const SafeguardReviews *self, guint index, GArray *rows)
 
 /* One table that is met where any of those criteria is; NULL if none leads there. @error is set if
  * it is too large. */
-static SafeguardTable *
+static SafeguardDecisionTable *
 join_criteria (const SafeguardReviews *self, LeadsFunc leads, const char *id, GError **error)
 {
   g_autoptr (GArray) rows = g_array_new (FALSE, FALSE, sizeof (SafeguardTableRow));
@@ -110,7 +110,7 @@ compare (const SafeguardReviews *const sides[2],
   else
     safeguard_differences_add_unfinished (out, rule);
   for (guint side = 0; side < 2; side++)
-    safeguard_table_free ((SafeguardTable *)cited[side].table.table);
+    safeguard_table_free ((SafeguardDecisionTable *)cited[side].table.table);
 }
 
 static void

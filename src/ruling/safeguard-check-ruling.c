@@ -9,7 +9,7 @@
 #include "safeguard-phrase-private.h"
 #include "safeguard-question-private.h"
 #include "safeguard-stance-private.h"
-#include "safeguard-table-names-private.h"
+#include "safeguard-table-private.h"
 #include "safeguard-unreadable-events-private.h"
 
 /**
@@ -56,7 +56,7 @@ answer_yes (gint32 rank, gconstpointer rules)
 }
 
 static SafeguardExplained
-explain (SafeguardCheckRuling *self, const SafeguardTable *table)
+explain (SafeguardCheckRuling *self, const SafeguardDecisionTable *table)
 {
   return (SafeguardExplained){table, self->facts, answer_yes, self->checklist, FALSE};
 }
@@ -259,7 +259,7 @@ safeguard_check_ruling_init (SafeguardCheckRuling *self)
 }
 
 static SafeguardAnswer
-judge (const SafeguardTable *table, const SafeguardFacts *facts)
+judge (const SafeguardDecisionTable *table, const SafeguardFacts *facts)
 {
   static const SafeguardAnswer answers[] = {SAFEGUARD_ANSWER_NO, SAFEGUARD_ANSWER_UNDETERMINED,
                                             SAFEGUARD_ANSWER_UNDECIDED, SAFEGUARD_ANSWER_YES};

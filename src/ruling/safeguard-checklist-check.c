@@ -2,7 +2,7 @@
 #include "safeguard-checklist-private.h"
 
 #include "safeguard-analysis-private.h"
-#include "safeguard-table-names-private.h"
+#include "safeguard-table-private.h"
 
 /* A checklist is passed by passing every test, so that each answer follows and none is silent. What
  * can be wrong with one is a test that nobody passes, tests that nobody passes together, and a test
@@ -30,7 +30,7 @@ condition_of (const Check *self, guint position)
 }
 
 static gboolean
-is_impossible (const SafeguardTable *table)
+is_impossible (const SafeguardDecisionTable *table)
 {
   g_autoptr (GArray) impossible = safeguard_table_find_impossible (table);
 
@@ -42,7 +42,7 @@ check_tests (const Check *self)
 {
   for (guint i = 0; i < self->rules->len; i++)
     {
-      const SafeguardTable *table = test_at (self, i)->table;
+      const SafeguardDecisionTable *table = test_at (self, i)->table;
 
       self->left_out[i]
           = safeguard_table_get_row (table, 0)->gap != NULL || test_at (self, i)->is_advised;
@@ -85,7 +85,7 @@ is_asked_already (const Check *self, guint position)
       {.id = "others", .rank = 1, .condition = others},
       {.id = "test", .rank = 1, .condition = condition_of (self, position)},
   };
-  g_autoptr (SafeguardTable) table = safeguard_table_new (
+  g_autoptr (SafeguardDecisionTable) table = safeguard_table_new (
       self->checklist->vocabulary, SAFEGUARD_PICK_FIRST, rows, G_N_ELEMENTS (rows), NULL);
 
   return table != NULL && safeguard_table_is_covered (table, 0, the_test, self->budget);

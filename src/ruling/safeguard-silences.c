@@ -2,12 +2,12 @@
 #include "safeguard-silences-private.h"
 
 #include "safeguard-analysis-private.h"
-#include "safeguard-table-names-private.h"
+#include "safeguard-table-private.h"
 
 typedef struct
 {
   char *id;
-  SafeguardTable *when; /* one row: the combinations that it is about; NULL: all of them */
+  SafeguardDecisionTable *when; /* one row: the combinations that it is about; NULL: all of them */
 } Silence;
 
 struct _SafeguardSilences

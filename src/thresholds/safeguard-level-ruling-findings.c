@@ -3,7 +3,7 @@
 
 #include "safeguard-list-private.h"
 #include "safeguard-phrase-private.h"
-#include "safeguard-table-names-private.h"
+#include "safeguard-table-private.h"
 
 static void
 add (GPtrArray *out, SafeguardFinding *finding)
@@ -13,7 +13,7 @@ add (GPtrArray *out, SafeguardFinding *finding)
 
 /* The facts behind the state of a row; (transfer full), ends in NULL. */
 static char **
-facts_of (SafeguardLevelRuling *self, const SafeguardTable *table, guint position)
+facts_of (SafeguardLevelRuling *self, const SafeguardDecisionTable *table, guint position)
 {
   g_autoptr (GStrvBuilder) ids = g_strv_builder_new ();
   g_autoptr (SafeguardTableTrace) trace = safeguard_table_trace_row (table, self->facts, position);
@@ -208,7 +208,7 @@ add_decided (SafeguardLevelRuling *self, const SafeguardLevelRow *winner, GPtrAr
        safeguard_finding_new (safeguard_level_ruling_peek_level_code (self), winner->citations,
                               (const char *const *)facts, "level", level, "name",
                               safeguard_level_get_name (winner->level), "row", winner->id, NULL));
-  for (guint i = 0; i < safeguard_table_get_n_rows (self->thresholds->table); i++)
+  for (guint i = 0; i < safeguard_decision_table_get_n_rows (self->thresholds->table); i++)
     {
       const SafeguardLevelRow *row = safeguard_level_ruling_peek_met (self, i);
       gint32 rank = safeguard_table_get_row (self->thresholds->table, i)->rank;
@@ -241,7 +241,7 @@ add_disputes (SafeguardLevelRuling *self, GPtrArray *out)
 {
   guint n = self->match->winner != SAFEGUARD_NO_ROW
                 ? (guint)self->match->winner
-                : safeguard_table_get_n_rows (self->thresholds->table);
+                : safeguard_decision_table_get_n_rows (self->thresholds->table);
 
   for (guint i = 0; i < n; i++)
     {

@@ -3,7 +3,7 @@
 
 #include "safeguard-counts-as-private.h"
 #include "safeguard-list-private.h"
-#include "safeguard-table-names-private.h"
+#include "safeguard-table-private.h"
 #include "safeguard-level-fallback-private.h"
 #include "safeguard-level-outside-england-private.h"
 
@@ -121,7 +121,8 @@ add_own_questions (SafeguardLevelRuling *self, GPtrArray *out)
       = row != NULL ? g_strdup_printf ("%d", safeguard_level_get_number (row->level)) : NULL;
 
   safeguard_level_ruling_ask_of_safety (self, from, out);
-  if (safeguard_table_get_n_rows (self->thresholds->table) > 0 && !self->thresholds->suggested)
+  if (safeguard_decision_table_get_n_rows (self->thresholds->table) > 0
+      && !self->thresholds->suggested)
     safeguard_explained_add_questions (&explained, from, others);
   else
     add_duty_questions (self, others);
@@ -160,7 +161,7 @@ matters (SafeguardLevelRuling *self, const char *gap)
 {
   gint32 end = self->match->winner != SAFEGUARD_NO_ROW
                    ? self->match->winner
-                   : (gint32)safeguard_table_get_n_rows (self->thresholds->table);
+                   : (gint32)safeguard_decision_table_get_n_rows (self->thresholds->table);
 
   for (gint32 i = 0; i < end; i++)
     if (g_strcmp0 (safeguard_table_get_row (self->thresholds->table, (guint)i)->gap, gap) == 0)
@@ -255,7 +256,7 @@ start_clocks (SafeguardLevelRuling *self, SafeguardRecord *record)
   if (safeguard_record_get_n_events (record) == 0)
     return;
 
-  for (guint i = 0; i < safeguard_table_get_n_rows (self->thresholds->table); i++)
+  for (guint i = 0; i < safeguard_decision_table_get_n_rows (self->thresholds->table); i++)
     {
       const SafeguardLevelRow *row = safeguard_level_ruling_peek_met (self, i);
 

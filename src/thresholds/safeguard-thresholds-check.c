@@ -3,7 +3,7 @@
 #include "safeguard-gap-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-thresholds-private.h"
-#include "safeguard-table-names-private.h"
+#include "safeguard-table-private.h"
 
 static gboolean
 is_led_to (const SafeguardThresholds *self, const SafeguardLevel *level)
@@ -53,10 +53,10 @@ check_levels (const SafeguardThresholds *self, SafeguardIssueLog *log)
 
 /* The table without the indicators, which have no rule in `thresholds.table` to report on.
  * (transfer full); NULL if it is too large. */
-static SafeguardTable *
+static SafeguardDecisionTable *
 leave_out_indicators (const SafeguardThresholds *self)
 {
-  guint n = safeguard_table_get_n_rows (self->table), n_kept = 0;
+  guint n = safeguard_decision_table_get_n_rows (self->table), n_kept = 0;
   g_autofree SafeguardTableRow *rows = g_new0 (SafeguardTableRow, n);
 
   for (guint i = 0; i < n; i++)
@@ -82,10 +82,10 @@ safeguard_thresholds_check (SafeguardThresholds *self, SafeguardIssueLog *log)
   if (!self->in_part)
     check_levels (self, log);
 
-  g_autoptr (SafeguardTable) table = leave_out_indicators (self);
+  g_autoptr (SafeguardDecisionTable) table = leave_out_indicators (self);
 
   /* The national guidance has an emergency route and leaves the levels to each area: there is no
    * table to reason about. */
-  if (table != NULL && safeguard_table_get_n_rows (table) > 0)
+  if (table != NULL && safeguard_decision_table_get_n_rows (table) > 0)
     safeguard_table_check (table, &about, log);
 }

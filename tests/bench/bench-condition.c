@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "workload.h"
-#include "safeguard-table-names-private.h"
 
 /* 100,000 cases against 120 rules over 128 flags, an age band and a count: the engine beside an
  * evaluator written by hand for exactly these rules, in one run and in turn, so that what else the
@@ -57,13 +56,13 @@ make_condition (const Rule *rule)
 }
 
 /* Level 1 is a last row that always holds. */
-static SafeguardTable *
+static SafeguardDecisionTable *
 make_table (const Workload *work)
 {
   g_autoptr (SafeguardVocabulary) vocabulary = make_vocabulary ();
   g_autoptr (GError) error = NULL;
   SafeguardTableRow rows[MAX_RULES + 1] = {0};
-  SafeguardTable *table;
+  SafeguardDecisionTable *table;
 
   for (guint i = 0; i < work->n_rules; i++)
     {
@@ -87,7 +86,7 @@ make_table (const Workload *work)
 }
 
 static void
-answer_by_table (const SafeguardTable *table,
+answer_by_table (const SafeguardDecisionTable *table,
                  const guint64 *image,
                  SafeguardMatch *match,
                  Answer *answer)
@@ -98,7 +97,7 @@ answer_by_table (const SafeguardTable *table,
 }
 
 static gsize
-check (const Workload *work, const SafeguardTable *table, SafeguardMatch *match)
+check (const Workload *work, const SafeguardDecisionTable *table, SafeguardMatch *match)
 {
   const guint64 *images = (const guint64 *)(void *)work->images->data;
   gsize wrong = 0;
@@ -124,7 +123,7 @@ enum
 };
 
 static double
-time_one (const Workload *work, const SafeguardTable *table, SafeguardMatch *match, int way)
+time_one (const Workload *work, const SafeguardDecisionTable *table, SafeguardMatch *match, int way)
 {
   const guint64 *images = (const guint64 *)(void *)work->images->data;
   g_autofree SafeguardBatchResult *results = g_new0 (SafeguardBatchResult, work->n_cases);
@@ -163,7 +162,7 @@ main (int argc, char **argv)
     }
   workload_read (&work, argv[1]);
 
-  g_autoptr (SafeguardTable) table = make_table (&work);
+  g_autoptr (SafeguardDecisionTable) table = make_table (&work);
   g_autofree SafeguardMatch *match = g_malloc0 (safeguard_table_get_match_size (table));
   gsize wrong = check (&work, table, match);
   printf ("%" G_GSIZE_FORMAT " cases, %u rules: %" G_GSIZE_FORMAT " answers differ\n", work.n_cases,

@@ -4,7 +4,7 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include "safeguard-table-names-private.h"
+#include "safeguard-table-private.h"
 
 /* Two tables over two vocabularies, of which each knows facts that the other does not: a case of
  * all facts together is decided differently exactly if the comparison lists it. The second
@@ -220,13 +220,14 @@ by_its_old_name (gconstpointer rules, const char *id)
   return strcmp (id, "icb") == 0 ? "ccg" : id;
 }
 
-static SafeguardTable *
+static SafeguardDecisionTable *
 make_single (const SafeguardFactDeclaration *fact, SafeguardCondition *condition)
 {
   g_autoptr (SafeguardVocabulary) vocabulary = safeguard_vocabulary_new (fact, 1);
   g_autoptr (SafeguardCondition) when = condition;
   SafeguardTableRow row = {.id = "row", .rank = 1, .condition = when};
-  SafeguardTable *table = safeguard_table_new (vocabulary, SAFEGUARD_PICK_FIRST, &row, 1, NULL);
+  SafeguardDecisionTable *table
+      = safeguard_table_new (vocabulary, SAFEGUARD_PICK_FIRST, &row, 1, NULL);
 
   g_assert_nonnull (table);
 
@@ -240,9 +241,11 @@ test_names_and_types (void)
   SafeguardFactDeclaration ccg = {.id = "ccg"}, icb = {.id = "icb"};
   SafeguardFactDeclaration number
       = {.id = "ccg", .type = SAFEGUARD_FACT_NUMBER, .least = 0, .most = 9};
-  g_autoptr (SafeguardTable) one = make_single (&ccg, safeguard_condition_new_flag (0, TRUE));
-  g_autoptr (SafeguardTable) two = make_single (&icb, safeguard_condition_new_flag (0, TRUE));
-  g_autoptr (SafeguardTable) three
+  g_autoptr (SafeguardDecisionTable) one
+      = make_single (&ccg, safeguard_condition_new_flag (0, TRUE));
+  g_autoptr (SafeguardDecisionTable) two
+      = make_single (&icb, safeguard_condition_new_flag (0, TRUE));
+  g_autoptr (SafeguardDecisionTable) three
       = make_single (&number, safeguard_condition_new_number (0, SAFEGUARD_COMPARISON_OVER, 3));
   SafeguardComparedTable a = {one, only_answer, NULL}, b = {two, only_answer, NULL};
   SafeguardComparedTable c = {three, only_answer, NULL};
@@ -296,7 +299,7 @@ test_other_vocabulary (void)
     }
 }
 
-static SafeguardTable *
+static SafeguardDecisionTable *
 make_wide_choice (const char *start)
 {
   g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
@@ -318,8 +321,8 @@ make_wide_choice (const char *start)
 static void
 test_bound (void)
 {
-  g_autoptr (SafeguardTable) one = make_wide_choice ("old");
-  g_autoptr (SafeguardTable) two = make_wide_choice ("new");
+  g_autoptr (SafeguardDecisionTable) one = make_wide_choice ("old");
+  g_autoptr (SafeguardDecisionTable) two = make_wide_choice ("new");
   SafeguardComparedTable a = {one, only_answer, NULL}, b = {two, only_answer, NULL};
   g_autoptr (GError) error = NULL;
 
@@ -340,13 +343,13 @@ signs_answer (gconstpointer rules, guint index)
 }
 
 /* Over all signs, but without those of @dropped, a bit each. */
-static SafeguardTable *
+static SafeguardDecisionTable *
 make_signs (SafeguardVocabulary *vocabulary, guint dropped)
 {
   SafeguardTableRow rows[] = {{.id = "one", .rank = 3, .index = 3},
                               {.id = "two", .rank = 2, .index = 2},
                               {.id = "none", .rank = 1, .index = 1}};
-  SafeguardTable *table;
+  SafeguardDecisionTable *table;
 
   for (guint row = 0; row < 2; row++)
     {
@@ -432,8 +435,8 @@ test_long_lists (void)
   for (gsize i = 0; i < G_N_ELEMENTS (dropped); i++)
     {
       guint one = dropped[i][0], two = dropped[i][1];
-      g_autoptr (SafeguardTable) first = make_signs (vocabulary, one);
-      g_autoptr (SafeguardTable) second = make_signs (vocabulary, two);
+      g_autoptr (SafeguardDecisionTable) first = make_signs (vocabulary, one);
+      g_autoptr (SafeguardDecisionTable) second = make_signs (vocabulary, two);
       SafeguardComparedTable a = {first, signs_answer, NULL}, b = {second, signs_answer, NULL};
       g_autoptr (SafeguardTableDifferences) found
           = safeguard_tables_compare (&a, &b, NULL, NULL, NULL);

@@ -3,7 +3,6 @@
 #include "safeguard-table-inside-private.h"
 
 #include <string.h>
-#include "safeguard-table-names-private.h"
 
 /* Conditions as authors write them, and what the reader says of those it refuses. The facts are
  * Stockport's levels and Cheshire West and Chester's votes in miniature. */
@@ -243,13 +242,13 @@ test_all_complaints (void)
   g_assert_cmpuint (safeguard_issue_log_get_n_errors (log), ==, 3);
 }
 
-static SafeguardTable *
+static SafeguardDecisionTable *
 read_row (const char *text, SafeguardIssueLog *log, GError **error)
 {
   g_autoptr (SafeguardVocabulary) vocabulary = make_vocabulary ();
   g_autoptr (SafeguardDocument) document = read_document (text);
   SafeguardTableRow row = {"harm", 4};
-  SafeguardTable *table;
+  SafeguardDecisionTable *table;
 
   if (!safeguard_table_row_read (&row, vocabulary, safeguard_document_get_root (document), log))
     return NULL;
@@ -263,7 +262,7 @@ static void
 test_row_with_gap (void)
 {
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
-  g_autoptr (SafeguardTable) table
+  g_autoptr (SafeguardDecisionTable) table
       = read_row ("{gap: any-or-all, readings: [\n"
                   "  {id: any, when: {any: [complex-needs, significant-harm]}},\n"
                   "  {id: all, when: {all: [complex-needs, significant-harm]}}]}",
@@ -311,7 +310,7 @@ test_row_refusal (gconstpointer data)
 {
   const RowRefusal *refusal = data;
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
-  g_autoptr (SafeguardTable) table = read_row (refusal->text, log, NULL);
+  g_autoptr (SafeguardDecisionTable) table = read_row (refusal->text, log, NULL);
   g_autoptr (GListModel) issues = safeguard_issue_log_to_list (log);
   g_autoptr (SafeguardIssue) issue = g_list_model_get_item (issues, 0);
 

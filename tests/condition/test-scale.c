@@ -3,7 +3,7 @@
 #include "safeguard-explain-private.h"
 
 #include <string.h>
-#include "safeguard-table-names-private.h"
+#include "safeguard-table-private.h"
 
 /* A table of the size of a real continuum of need, 128 facts and 120 rows and one that always
  * holds: every explanation and every check comes to an end, and soon. What they say of small tables
@@ -34,12 +34,12 @@ make_vocabulary (void)
 /* Row n asks fact n and, two times of three, one or two others, and leads to levels 4, 3, 2 in
  * turn;
  * @without leaves a row out, @last adds the one that always holds. */
-static SafeguardTable *
+static SafeguardDecisionTable *
 make_table (SafeguardVocabulary *vocabulary, int without, gboolean last)
 {
   SafeguardTableRow rows[N_RULES + 1] = {0};
   g_autoptr (GError) error = NULL;
-  SafeguardTable *table;
+  SafeguardDecisionTable *table;
   guint n = 0;
 
   for (guint i = 0; i < N_RULES; i++)
@@ -88,7 +88,7 @@ static void
 test_explanations (void)
 {
   g_autoptr (SafeguardVocabulary) vocabulary = make_vocabulary ();
-  g_autoptr (SafeguardTable) table = make_table (vocabulary, -1, TRUE);
+  g_autoptr (SafeguardDecisionTable) table = make_table (vocabulary, -1, TRUE);
   g_autoptr (SafeguardFacts) facts = safeguard_facts_new (vocabulary);
   gint64 since = g_get_monotonic_time ();
   g_autoptr (GPtrArray) questions = safeguard_table_questions (table, facts);
@@ -124,7 +124,7 @@ static void
 test_lower (void)
 {
   g_autoptr (SafeguardVocabulary) vocabulary = make_vocabulary ();
-  g_autoptr (SafeguardTable) table = make_table (vocabulary, -1, TRUE);
+  g_autoptr (SafeguardDecisionTable) table = make_table (vocabulary, -1, TRUE);
   g_autoptr (SafeguardFacts) facts = safeguard_facts_new (vocabulary);
   gint64 since = g_get_monotonic_time ();
 
@@ -142,8 +142,8 @@ static void
 test_analysis (void)
 {
   g_autoptr (SafeguardVocabulary) vocabulary = make_vocabulary ();
-  g_autoptr (SafeguardTable) table = make_table (vocabulary, -1, TRUE);
-  g_autoptr (SafeguardTable) open = make_table (vocabulary, -1, FALSE);
+  g_autoptr (SafeguardDecisionTable) table = make_table (vocabulary, -1, TRUE);
+  g_autoptr (SafeguardDecisionTable) open = make_table (vocabulary, -1, FALSE);
   gint64 since = g_get_monotonic_time ();
   g_autoptr (SafeguardRegions) silent = safeguard_table_find_silent (table);
 
@@ -167,9 +167,9 @@ static void
 test_difference (void)
 {
   g_autoptr (SafeguardVocabulary) vocabulary = make_vocabulary ();
-  g_autoptr (SafeguardTable) table = make_table (vocabulary, -1, TRUE);
-  g_autoptr (SafeguardTable) same = make_table (vocabulary, -1, TRUE);
-  g_autoptr (SafeguardTable) other = make_table (vocabulary, 3, TRUE);
+  g_autoptr (SafeguardDecisionTable) table = make_table (vocabulary, -1, TRUE);
+  g_autoptr (SafeguardDecisionTable) same = make_table (vocabulary, -1, TRUE);
+  g_autoptr (SafeguardDecisionTable) other = make_table (vocabulary, 3, TRUE);
   gint64 since = g_get_monotonic_time ();
   g_autoptr (GError) error = NULL;
 

@@ -2,7 +2,7 @@
 #include "safeguard-policy-difference-private.h"
 
 #include <string.h>
-#include "safeguard-table-names-private.h"
+#include "safeguard-table-private.h"
 
 /* What is said of tables that differ everywhere, in several ways, or are too large. */
 
@@ -49,14 +49,14 @@ three_signs (void)
   return safeguard_condition_new_at_least (3, parts, N_FLAGS);
 }
 
-static SafeguardTable *
+static SafeguardDecisionTable *
 make_signs (SafeguardVocabulary *vocabulary, gboolean with_alarm)
 {
   g_autoptr (SafeguardCondition) signs = three_signs ();
   g_autoptr (SafeguardCondition) alarm = safeguard_condition_new_flag (0, TRUE);
   SafeguardTableRow rows[2] = {{.id = "signs", .rank = 1, .index = 1, .condition = signs},
                                {.id = "alarm", .rank = 2, .index = 2, .condition = alarm}};
-  SafeguardTable *table
+  SafeguardDecisionTable *table
       = safeguard_table_new (vocabulary, SAFEGUARD_PICK_HIGHEST, rows, with_alarm ? 2 : 1, NULL);
 
   g_assert_nonnull (table);
@@ -64,7 +64,7 @@ make_signs (SafeguardVocabulary *vocabulary, gboolean with_alarm)
   return table;
 }
 
-static SafeguardTable *
+static SafeguardDecisionTable *
 make_wide (const char *start)
 {
   g_autoptr (GPtrArray) values = g_ptr_array_new_with_free_func (g_free);
@@ -81,7 +81,7 @@ make_wide (const char *start)
   return safeguard_table_new (vocabulary, SAFEGUARD_PICK_FIRST, &row, 1, NULL);
 }
 
-static SafeguardTable *
+static SafeguardDecisionTable *
 make_always (void)
 {
   g_autoptr (SafeguardVocabulary) vocabulary = safeguard_vocabulary_new (NULL, 0);
@@ -92,7 +92,10 @@ make_always (void)
 }
 
 static void
-check (SafeguardTable *one, SafeguardTable *two, const char *code, const char *message)
+check (SafeguardDecisionTable *one,
+       SafeguardDecisionTable *two,
+       const char *code,
+       const char *message)
 {
   SafeguardCitedTable first = {{one, answer, "level"}, cite_nothing, NULL};
   SafeguardCitedTable second = {{two, answer, "stage"}, cite_nothing, NULL};
@@ -113,8 +116,8 @@ check (SafeguardTable *one, SafeguardTable *two, const char *code, const char *m
 static void
 test_always (void)
 {
-  g_autoptr (SafeguardTable) one = make_always ();
-  g_autoptr (SafeguardTable) two = make_always ();
+  g_autoptr (SafeguardDecisionTable) one = make_always ();
+  g_autoptr (SafeguardDecisionTable) two = make_always ();
 
   check (one, two, "always-decided-differently",
          "Level of need: the result is always level 0 under A but stage 0 under B.");
@@ -132,8 +135,8 @@ static void
 test_several_ways (void)
 {
   g_autoptr (SafeguardVocabulary) vocabulary = make_flags ();
-  g_autoptr (SafeguardTable) one = make_signs (vocabulary, TRUE);
-  g_autoptr (SafeguardTable) two = make_signs (vocabulary, FALSE);
+  g_autoptr (SafeguardDecisionTable) one = make_signs (vocabulary, TRUE);
+  g_autoptr (SafeguardDecisionTable) two = make_signs (vocabulary, FALSE);
   SafeguardCitedTable first = {{one, same_answer, NULL}, cite_nothing, NULL};
   SafeguardCitedTable second = {{two, same_answer, NULL}, cite_nothing, NULL};
   SafeguardDifferences out;
@@ -155,8 +158,8 @@ test_several_ways (void)
 static void
 test_given_up (void)
 {
-  g_autoptr (SafeguardTable) one = make_wide ("old");
-  g_autoptr (SafeguardTable) two = make_wide ("new");
+  g_autoptr (SafeguardDecisionTable) one = make_wide ("old");
+  g_autoptr (SafeguardDecisionTable) two = make_wide ("new");
 
   check (one, two, "comparison-given-up",
          "Level of need: too large to compare fully. There may be more differences between "
