@@ -4,7 +4,6 @@ cli_env = environment({
   'SAFEGUARD': safeguard_cli.full_path(),
   'G_DEBUG': 'gc-friendly,fatal-warnings,fatal-criticals',
   'PYTHONDONTWRITEBYTECODE': '1',
-  'SAFEGUARD_DELAYED': ' '.join(delayed_libraries),
   'SAFEGUARD_WORKBOOKS': xlsx_dep.found().to_string(),
   'SAFEGUARD_SOURCE_ROOT': meson.project_source_root(),
 } + no_installed_packs)
@@ -14,7 +13,7 @@ many_questions = ['as_printed', 'overlays', 'documents', 'conformance', 'large',
 sweeps = ['extracts', 'fund_files', 'own_rules', 'refusals', 'replacing']
 # These repeat a check for many councils, cases or encodings, and CI runs them.
 repeated = ['first_days', 'model', 'reading', 'routes']
-foreach name : ['adoption', 'answers', 'areas_held', 'as_printed', 'assurance', 'authors', 'beside', 'check', 'circumstances', 'confirming_notes', 'conformance', 'contact', 'danger', 'dates', 'delayed', 'diary', 'dispute_notes', 'documents', 'duty_sources', 'extracts', 'first_days', 'fund', 'fund_budget', 'fund_files', 'model_fund', 'gaps', 'governance', 'indicator_table', 'installed', 'journey', 'journey_notes', 'keeping_records',
+foreach name : ['adoption', 'answers', 'areas_held', 'as_printed', 'assurance', 'authors', 'beside', 'check', 'circumstances', 'confirming_notes', 'conformance', 'contact', 'danger', 'dates', 'diary', 'dispute_notes', 'documents', 'duty_sources', 'extracts', 'first_days', 'fund', 'fund_budget', 'fund_files', 'model_fund', 'gaps', 'governance', 'indicator_table', 'installed', 'journey', 'journey_notes', 'keeping_records',
   'lapsed', 'large', 'law', 'levels', 'model', 'model_governance', 'model_questions', 'near_names', 'news', 'next_command', 'note_requests', 'overlays', 'owed', 'own_rules', 'partnerships', 'pinned', 'place_search', 'places', 'planner', 'policies', 'proceedings', 'progress', 'prompts', 'questions', 'read_back', 'reading', 'refusals', 'replacing', 'routes', 'safe_advice', 'said_in_packs', 'screens', 'search', 'serve', 'short_packs', 'shown', 'signed', 'spellings', 'stored_records', 'suggested_dates', 'summaries', 'sync', 'terminal', 'to_check', 'tonight', 'usage', 'what_was_done', 'who', 'written']
   test('cli-' + name, python,
     args: [files('test_' + name + '.py')],

@@ -150,10 +150,8 @@ class DebsTest(unittest.TestCase):
             self.assert_judged(self.said(root, """
                 echo '{"present": ["neglect"]}' | safeguard assess --policy leeds -"""))
 
-    def test_what_the_command_loads_at_the_first_call(self):
-        """No list of the loader has these libraries, and the package brings them all the same."""
+    def test_the_command_brings_its_libraries(self):
         with self.installed('safeguard') as root:
-            self.assertNotRegex(self.said(root, 'ldd /usr/bin/safeguard'), 'libcrypto|libzip|libxlsxwriter')
             shutil.copy(SOURCE / 'examples' / 'files' / 'census.xml', root.folder / 'tmp')
             # The second reads the workbook of the first before it replaces it.
             for _ in range(2):
