@@ -449,20 +449,6 @@ safeguard_match_get_state (const SafeguardMatch *match, guint position)
                                                             : SAFEGUARD_ROW_STATE_NO;
 }
 
-guint
-safeguard_table_list_yes (const SafeguardDecisionTable *self,
-                          const SafeguardMatch *match,
-                          guint16 *indexes)
-{
-  guint n = 0;
-
-  for (guint i = 0; i < match->n_words; i++)
-    for (guint64 word = match->bits[i]; word != 0; word &= word - 1)
-      indexes[n++] = (guint16)self->rows[i * 64 + (guint)__builtin_ctzll (word)].index;
-
-  return n;
-}
-
 void
 safeguard_table_match_batch (const SafeguardDecisionTable *self,
                              const guint64 *images,

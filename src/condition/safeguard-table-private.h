@@ -151,11 +151,6 @@ safeguard_match_get_disputed (const SafeguardMatch *match)
 }
 
 SafeguardRowState safeguard_match_get_state (const SafeguardMatch *match, guint position);
-/* Writes the caller's own index of each row that is yes, in order of precedence; returns how many.
- * @indexes has room for every row. */
-guint safeguard_table_list_yes (const SafeguardDecisionTable *self,
-                                const SafeguardMatch *match,
-                                guint16 *indexes);
 
 /* Many cases in one call. @images are packed images, one after the other. One result a case; @yes,
  * if not NULL, gets the set of rows that are yes, (n_rows + 63) / 64 words a case. */

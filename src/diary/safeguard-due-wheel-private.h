@@ -19,7 +19,6 @@ void safeguard_due_wheel_schedule (SafeguardDueWheel *self, gint32 item, gint64 
 void safeguard_due_wheel_cancel (SafeguardDueWheel *self, gint32 item);
 /* Whether an advance has reported it. */
 gboolean safeguard_due_wheel_is_told (const SafeguardDueWheel *self, gint32 item);
-guint safeguard_due_wheel_get_n_items (const SafeguardDueWheel *self);
 
 /* Adds to @items (of gint32) those due after @after and not after @upto, hour by hour and in no
  * order within an hour. */

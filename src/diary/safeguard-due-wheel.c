@@ -45,7 +45,6 @@ struct _SafeguardDueWheel
 {
   gint32 *places; /* of each item; NOWHERE: not scheduled */
   gint32 n_places;
-  guint n_items;
   gint64 position;  /* moved on to here; G_MININT64: never */
   GHashTable *late; /* set of items due in the past when they came, until they are told */
   Chunk *chunks;
@@ -222,8 +221,6 @@ safeguard_due_wheel_schedule (SafeguardDueWheel *self, gint32 item, gint64 due, 
   make_places (self, item);
   if (is_scheduled (self, item))
     take_out (self, item);
-  else
-    self->n_items++;
 
   put_in (self, item, due);
   if (G_UNLIKELY (due <= self->position) && !told)
@@ -233,11 +230,8 @@ safeguard_due_wheel_schedule (SafeguardDueWheel *self, gint32 item, gint64 due, 
 void
 safeguard_due_wheel_cancel (SafeguardDueWheel *self, gint32 item)
 {
-  if (!is_scheduled (self, item))
-    return;
-
-  take_out (self, item);
-  self->n_items--;
+  if (is_scheduled (self, item))
+    take_out (self, item);
 }
 
 gboolean
@@ -250,12 +244,6 @@ safeguard_due_wheel_is_told (const SafeguardDueWheel *self, gint32 item)
   gint64 due = beginning_of (chunk->bucket) + chunk->slots[NTH_OF (self->places[item])].within;
 
   return due <= self->position && !is_late (self, item);
-}
-
-guint
-safeguard_due_wheel_get_n_items (const SafeguardDueWheel *self)
-{
-  return self->n_items;
 }
 
 /* The items of one hour that are due after and not after so many microseconds of it. */

@@ -150,9 +150,3 @@ gint64
 safeguard_ledger_get_balance_after (const SafeguardLedger *self, guint32 account, guint quarter);
 /* A copy with the totals by account and quarter, but no entries. (transfer full) */
 SafeguardLedger *safeguard_ledger_snapshot (const SafeguardLedger *self);
-/* Posts again the entries up to @until that were recorded by @known. An entry with no recorded time
- * is included. */
-SafeguardLedger *
-safeguard_ledger_replay (const SafeguardLedger *self, SafeguardDayNumber until, gint64 known);
-/* Whether two ledgers agree on every balance and every quarter. */
-gboolean safeguard_ledger_agree (const SafeguardLedger *a, const SafeguardLedger *b);

@@ -344,7 +344,7 @@ safeguard_ledger_get_balance_after (const SafeguardLedger *self, guint32 account
   return safeguard_ledger_get_movement (self, account, 0, quarter + 1);
 }
 
-/* --- again, from the beginning */
+/* --- snapshots */
 
 static SafeguardLedger *
 copy_frame (const SafeguardLedger *self)
@@ -377,50 +377,4 @@ safeguard_ledger_snapshot (const SafeguardLedger *self)
   safeguard_ledger_copy_reservations (copy, self);
 
   return copy;
-}
-
-SafeguardLedger *
-safeguard_ledger_replay (const SafeguardLedger *self, SafeguardDayNumber until, gint64 known)
-{
-  SafeguardLedger *copy = copy_frame (self);
-  g_autoptr (GArray) postings = g_array_new (FALSE, FALSE, sizeof (SafeguardPosting));
-
-  for (guint32 entry = 0; entry < self->n_entries; entry++)
-    {
-      SafeguardEntryHead head = self->heads[entry];
-
-      if (head.effective > until || head.recorded > known)
-        continue;
-      /* What it corrects may have another number here, or be hidden. */
-      head.corrects = 0;
-      g_array_set_size (postings, 0);
-      for (guint i = 0; i < safeguard_ledger_get_n_postings (self, entry); i++)
-        {
-          SafeguardPosting posting = safeguard_ledger_get_posting (self, entry, i);
-
-          g_array_append_val (postings, posting);
-        }
-      safeguard_ledger_post (copy, &head, (const SafeguardPosting *)postings->data, postings->len,
-                             NULL, NULL);
-    }
-
-  return copy;
-}
-
-gboolean
-safeguard_ledger_agree (const SafeguardLedger *a, const SafeguardLedger *b)
-{
-  if (a->names->len != b->names->len)
-    return FALSE;
-  for (guint32 account = 0; account < a->names->len; account++)
-    {
-      if (a->balances[account] != b->balances[account])
-        return FALSE;
-      for (guint quarter = 0; quarter < SAFEGUARD_LEDGER_N_QUARTERS; quarter++)
-        if (safeguard_ledger_get_movement (a, account, quarter, 1)
-            != safeguard_ledger_get_movement (b, account, quarter, 1))
-          return FALSE;
-    }
-
-  return TRUE;
 }

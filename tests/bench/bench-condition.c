@@ -93,7 +93,11 @@ answer_by_table (const SafeguardDecisionTable *table,
 {
   safeguard_table_match_words (table, image, match);
   answer->level = safeguard_table_get_row (table, (guint)match->winner)->rank;
-  answer->n_matched = safeguard_table_list_yes (table, match, answer->matched);
+  answer->n_matched = 0;
+  for (guint i = 0; i < match->n_words; i++)
+    for (guint64 word = safeguard_match_get_yes (match)[i]; word != 0; word &= word - 1)
+      answer->matched[answer->n_matched++]
+          = (guint16)safeguard_table_get_row (table, i * 64 + (guint)__builtin_ctzll (word))->index;
 }
 
 static gsize

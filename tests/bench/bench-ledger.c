@@ -154,9 +154,8 @@ main (int argc, char **argv)
   Work work;
   g_autofree char *path = argc == 2 ? g_build_filename (argv[1], "ledger1m.csv", NULL) : NULL;
   g_autofree char *text = NULL;
-  double posted = G_MAXDOUBLE, added = G_MAXDOUBLE, stated = G_MAXDOUBLE, replayed = G_MAXDOUBLE;
+  double posted = G_MAXDOUBLE, added = G_MAXDOUBLE, stated = G_MAXDOUBLE;
   gint64 creditors = 0, sum = 0;
-  gboolean agrees = TRUE;
 
   if (path == NULL || !g_file_get_contents (path, &text, NULL, NULL))
     {
@@ -175,18 +174,13 @@ main (int argc, char **argv)
       gint64 before = cpu_time ();
       sum = state (ledger, CHECKED_YEAR, &creditors);
       stated = MIN (stated, (double)(cpu_time () - before) / 1e6);
-      before = cpu_time ();
-      g_autoptr (SafeguardLedger) again = safeguard_ledger_replay (ledger, G_MAXUINT32, G_MAXINT64);
-      replayed = MIN (replayed, (double)(cpu_time () - before) / 1e6);
-      agrees = agrees && safeguard_ledger_agree (ledger, again);
     }
-  gboolean right = creditors == EXPECTED && sum == 0 && agrees;
+  gboolean right = creditors == EXPECTED && sum == 0;
   g_print ("%u entries, %u accounts%s\n", work.entries->len, work.names->len,
            right ? "" : "  ANOTHER WORKLOAD, OR A WRONG SUM");
   g_print ("%-34s ledger %6.1f ns an entry of two postings; bare sums %.1f ns\n",
            "posted, with all checks", posted, added);
-  g_print ("%-34s ledger %8.4f ms; all posted again %.1f ms\n", "a yearly statement", stated,
-           replayed);
+  g_print ("%-34s ledger %8.4f ms\n", "a yearly statement", stated);
   g_array_unref (work.entries);
   g_ptr_array_unref (work.names);
 

@@ -23,7 +23,6 @@ test_government_list (void)
                   "other day");
 
   g_autoptr (SafeguardCalendar) calendar = calendar_with (NULL);
-  const GArray *holidays = safeguard_calendar_peek_holidays (calendar);
   g_autofree char *text = NULL;
   g_autoptr (GError) error = NULL;
   guint n_listed = 0, n_held = 0;
@@ -43,12 +42,8 @@ test_government_list (void)
       n_listed++;
     }
 
-  for (guint i = 0; i < holidays->len; i++)
-    {
-      SafeguardDayNumber number = g_array_index (holidays, SafeguardHoliday, i).day;
-
-      n_held += number >= day ("2012-01-01") && number <= day ("2028-12-31");
-    }
+  for (SafeguardDayNumber number = day ("2012-01-01"); number <= day ("2028-12-31"); number++)
+    n_held += safeguard_calendar_holiday_on (calendar, number) != NULL;
   g_assert_cmpuint (n_listed, >, 100);
   g_assert_cmpuint (n_held, ==, n_listed);
 }
@@ -136,19 +131,19 @@ test_every_year_has_eight (void)
   g_test_summary ("Eight holidays a year and no two on one day, one-offs apart; none on a weekend");
 
   g_autoptr (SafeguardCalendar) calendar = calendar_with (NULL);
-  const GArray *holidays = safeguard_calendar_peek_holidays (calendar);
   guint n_in_year[SAFEGUARD_CALENDAR_LAST_YEAR + 1] = {0};
 
-  for (guint i = 0; i < holidays->len; i++)
+  for (SafeguardDayNumber number = day ("1978-01-01"); number <= day ("2099-12-31"); number++)
     {
-      const SafeguardHoliday *holiday = &g_array_index (holidays, SafeguardHoliday, i);
+      const SafeguardHoliday *holiday = safeguard_calendar_holiday_on (calendar, number);
       guint year, month, day_of_month;
 
-      safeguard_day_number_to_ymd (holiday->day, &year, &month, &day_of_month);
+      if (holiday == NULL)
+        continue;
+      safeguard_day_number_to_ymd (number, &year, &month, &day_of_month);
       n_in_year[year] += holiday->kind != SAFEGUARD_HOLIDAY_ONE_OFF;
-      g_assert_cmpuint (safeguard_day_number_weekday (holiday->day), <, 6);
-      if (i > 0)
-        g_assert_cmpuint (holiday->day, >, g_array_index (holidays, SafeguardHoliday, i - 1).day);
+      g_assert_cmpuint (holiday->day, ==, number);
+      g_assert_cmpuint (safeguard_day_number_weekday (number), <, 6);
     }
 
   for (guint year = 1978; year <= 2099; year++)

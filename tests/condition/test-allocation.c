@@ -87,14 +87,12 @@ test_match (void)
       g_autoptr (SafeguardFacts) facts = naive_make_facts (random, vocabulary, i % 5);
       g_autofree SafeguardMatch *match = NULL;
       SafeguardBatchResult result;
-      guint16 rows[MAX_ROWS];
       Sample sample;
 
       naive_make_sample (random, vocabulary, &sample);
       match = g_malloc (safeguard_table_get_match_size (sample.table));
       before = n_allocations;
       safeguard_table_match (sample.table, facts, match);
-      safeguard_table_list_yes (sample.table, match, rows);
       safeguard_table_match_batch (sample.table, safeguard_facts_peek_words (facts), 1, &result,
                                    NULL);
       after = n_allocations;

@@ -109,15 +109,10 @@ cancel (SafeguardDueWheel *wheel, Naive *naive)
 static void
 assert_same (SafeguardDueWheel *wheel, const Naive *naive)
 {
-  guint n = 0;
-
   for (gint32 i = 0; i < N_ITEMS; i++)
-    {
-      n += naive[i].scheduled;
-      g_assert_cmpint (safeguard_due_wheel_is_told (wheel, i), ==,
-                       naive[i].scheduled && naive[i].told);
-    }
-  g_assert_cmpuint (safeguard_due_wheel_get_n_items (wheel), ==, n);
+    g_assert_cmpint (safeguard_due_wheel_is_told (wheel, i), ==,
+                     naive[i].scheduled && naive[i].told);
+  assert_collected (wheel, naive, G_MININT64, G_MAXINT64);
 }
 
 static void

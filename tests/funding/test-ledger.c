@@ -3,7 +3,7 @@
 #include "safeguard-ledger-private.h"
 
 /* Invariants of double entry, held under random postings: everything sums to nothing, balances are
- * what a replay gives, a reservation is posted once, and what is refused changes nothing. */
+ * the sums of the postings, a reservation is posted once, and what is refused changes nothing. */
 
 #define N_ACCOUNTS 12
 
@@ -104,24 +104,44 @@ test_sums_to_nothing (Fixture *fixture, gconstpointer data)
     }
 }
 
+/* Adds up the stored postings, to check each account's balance and its total for each quarter. */
 static void
-test_equals_replay (Fixture *fixture, gconstpointer data)
+assert_totals_match_postings (const SafeguardLedger *ledger)
+{
+  gint64 moved[N_ACCOUNTS][SAFEGUARD_LEDGER_N_QUARTERS] = {{0}};
+
+  for (guint32 entry = 0; entry < safeguard_ledger_get_n_entries (ledger); entry++)
+    for (guint i = 0; i < safeguard_ledger_get_n_postings (ledger, entry); i++)
+      {
+        SafeguardPosting posting = safeguard_ledger_get_posting (ledger, entry, i);
+        SafeguardEntryHead head = safeguard_ledger_get_head (ledger, entry);
+        guint quarter;
+
+        g_assert_true (safeguard_ledger_quarter_of (head.effective, &quarter));
+        moved[posting.account][quarter] += posting.pence;
+      }
+  for (guint32 account = 0; account < N_ACCOUNTS; account++)
+    {
+      gint64 balance = 0;
+
+      for (guint quarter = 0; quarter < SAFEGUARD_LEDGER_N_QUARTERS; quarter++)
+        {
+          balance += moved[account][quarter];
+          g_assert_cmpint (safeguard_ledger_get_movement (ledger, account, quarter, 1), ==,
+                           moved[account][quarter]);
+          g_assert_cmpint (safeguard_ledger_get_balance_after (ledger, account, quarter), ==,
+                           balance);
+        }
+      g_assert_cmpint (safeguard_ledger_get_balance (ledger, account), ==, balance);
+    }
+}
+
+static void
+test_totals_match_postings (Fixture *fixture, gconstpointer data)
 {
   post_random (fixture, 2000);
-  g_autoptr (SafeguardLedger) again
-      = safeguard_ledger_replay (fixture->ledger, G_MAXUINT32, G_MAXINT64);
-  g_autoptr (SafeguardLedger) half = safeguard_ledger_replay (fixture->ledger, G_MAXUINT32, 500);
-  g_autoptr (SafeguardLedger) year
-      = safeguard_ledger_replay (fixture->ledger, day_of (2018, 3, 31), G_MAXINT64);
-
-  g_assert_true (safeguard_ledger_agree (fixture->ledger, again));
-  g_assert_false (safeguard_ledger_agree (fixture->ledger, half));
-  g_assert_cmpuint (safeguard_ledger_get_n_entries (half), <, 2000);
-  g_assert_cmpint (sum_of_balances (half), ==, 0);
-  for (guint32 i = 0; i < N_ACCOUNTS; i++)
-    g_assert_cmpint (safeguard_ledger_get_balance (year, i), ==,
-                     safeguard_ledger_get_balance_after (
-                         fixture->ledger, i, safeguard_ledger_first_quarter (2017) + 3));
+  g_assert_cmpuint (safeguard_ledger_get_n_entries (fixture->ledger), ==, 2000);
+  assert_totals_match_postings (fixture->ledger);
 }
 
 /* A row is an entry that is refused, and why. */
@@ -164,15 +184,14 @@ test_refused_changes_nothing (Fixture *fixture, gconstpointer data)
     {
       const Refused *row = &refused[i];
       g_autoptr (GError) error = NULL;
-      g_autoptr (SafeguardLedger) before
-          = safeguard_ledger_replay (fixture->ledger, G_MAXUINT32, G_MAXINT64);
       SafeguardEntryHead head = {day_of (row->year, 6, 1), G_MININT64, row->clause, row->corrects};
       const SafeguardPosting postings[] = {{0, row->first}, {row->account, row->second}};
 
       g_test_message ("%s", row->what);
       g_assert_false (safeguard_ledger_post (fixture->ledger, &head, postings, 2, NULL, &error));
       g_assert_error (error, SAFEGUARD_ERROR, (int)row->code);
-      g_assert_true (safeguard_ledger_agree (fixture->ledger, before));
+      assert_totals_match_postings (fixture->ledger);
+      g_assert_cmpint (safeguard_ledger_get_balance (fixture->ledger, 0), ==, 5);
       g_assert_cmpuint (safeguard_ledger_get_n_entries (fixture->ledger), ==, 1);
     }
 }
@@ -371,7 +390,7 @@ main (int argc, char **argv)
 #define ADD(path, function)                                                                        \
   g_test_add ("/funding/ledger/" path, Fixture, NULL, set_up, function, tear_down)
   ADD ("sums-to-nothing", test_sums_to_nothing);
-  ADD ("equals-replay", test_equals_replay);
+  ADD ("totals-match-postings", test_totals_match_postings);
   ADD ("refused-changes-nothing", test_refused_changes_nothing);
   ADD ("one-posting-is-none", test_one_posting_is_none);
   ADD ("a-reservation-is-posted-once", test_a_reservation_is_posted_once);
