@@ -62,3 +62,7 @@ safeguard_reckon_add_calendar (SafeguardDayNumber day, const SafeguardLimit *lim
  * NULL or lacks the year. */
 SafeguardDayNumber
 safeguard_reckon_wait (SafeguardCalendar *calendar, SafeguardMoment from, const char *wait);
+/* The same for a wait that has been read. */
+SafeguardDayNumber safeguard_reckon_limit (SafeguardCalendar *calendar,
+                                           SafeguardMoment from,
+                                           const SafeguardLimit *wait);

@@ -463,14 +463,27 @@ safeguard_reckon_next (const SafeguardTimescaleRule *rule,
 }
 
 SafeguardDayNumber
-safeguard_reckon_wait (SafeguardCalendar *calendar, SafeguardMoment from, const char *wait)
+safeguard_reckon_limit (SafeguardCalendar *calendar,
+                        SafeguardMoment from,
+                        const SafeguardLimit *wait)
 {
-  SafeguardTimescaleRule rule = {.after_hours = -1, .excludes = SAFEGUARD_EXCLUDES_STATUTORY};
+  SafeguardTimescaleRule rule
+      = {.limit = *wait, .after_hours = -1, .excludes = SAFEGUARD_EXCLUDES_STATUTORY};
   SafeguardDue due;
 
-  return calendar != NULL && wait != NULL && safeguard_limit_parse (wait, &rule.limit)
+  return calendar != NULL
                  && safeguard_reckon_due (&rule, calendar, &from, 0, &SAFEGUARD_MOMENT_NONE,
                                           G_MININT64, &due, NULL)
              ? due.day
+             : 0;
+}
+
+SafeguardDayNumber
+safeguard_reckon_wait (SafeguardCalendar *calendar, SafeguardMoment from, const char *wait)
+{
+  SafeguardLimit limit;
+
+  return wait != NULL && safeguard_limit_parse (wait, &limit)
+             ? safeguard_reckon_limit (calendar, from, &limit)
              : 0;
 }

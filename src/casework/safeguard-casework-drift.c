@@ -8,7 +8,7 @@
 
 /* A step's own wait counts from its suggested date, if it can have one. Any other task has the wait
  * of the step `other`, unless it is chased already. */
-static const char *
+static const SafeguardWhenValue *
 find_limit (const SafeguardCasework *self, const SafeguardCaseTask *task)
 {
   const SafeguardCaseworkStep *step = task->step, *other = self->rules->other;
@@ -55,11 +55,12 @@ find_deadline (const SafeguardCasework *self, const SafeguardCaseTask *task)
   return end != 0 ? safeguard_moment_from_instant (end - 1).day : 0;
 }
 
-/* The first day after the task's wait, or 0. The wait starts no earlier than @deadline. */
+/* The first day after @limit, or 0. The wait starts no earlier than @deadline. */
 static SafeguardDayNumber
-count_wait (const SafeguardCasework *self,
-            const SafeguardCaseTask *task,
-            SafeguardDayNumber deadline)
+count_limit (const SafeguardCasework *self,
+             const SafeguardCaseTask *task,
+             const SafeguardWhenValue *limit,
+             SafeguardDayNumber deadline)
 {
   SafeguardDayNumber due = MAX (task->suggested, deadline);
   SafeguardDayNumber from
@@ -72,9 +73,24 @@ count_wait (const SafeguardCasework *self,
     from = MAX (from, task->reopened_by->at.day);
 
   SafeguardDayNumber last
-      = safeguard_case_task_count (task, safeguard_moment_from_day (from), find_limit (self, task));
+      = safeguard_case_task_count (task, safeguard_moment_from_day (from), limit);
 
   return last != 0 ? last + 1 : 0;
+}
+
+/* The same for the task's own wait. */
+static SafeguardDayNumber
+count_wait (const SafeguardCasework *self,
+            const SafeguardCaseTask *task,
+            SafeguardDayNumber deadline)
+{
+  return count_limit (self, task, find_limit (self, task), deadline);
+}
+
+static const char *
+get_text (const SafeguardWhenValue *limit)
+{
+  return limit != NULL ? limit->text : NULL;
 }
 
 /* The oldest task, unless it cannot be delayed, or a later one has a different wait that ends
@@ -85,19 +101,20 @@ find_checked (const SafeguardCasework *self, const SafeguardCaseQueue *queue)
   const GList *link = queue->tasks.head;
   SafeguardCaseTask *found = link != NULL ? link->data : NULL;
 
-  if (found == NULL || link->next == NULL || has_deadline (found))
+  if (found == NULL || link->next == NULL || has_deadline (found) || found->is_drifting)
     return found;
 
-  const char *limit = can_drift (self, found) ? find_limit (self, found) : NULL;
+  const SafeguardWhenValue *limit = can_drift (self, found) ? find_limit (self, found) : NULL;
 
   for (guint n = 1; !found->is_drifting && n < MAX_COMPARED && (link = link->next) != NULL; n++)
     {
       SafeguardCaseTask *task = link->data;
-      const char *own = find_limit (self, task);
-      SafeguardDayNumber day = own != limit ? count_wait (self, task, 0) : 0;
+      const SafeguardWhenValue *own = find_limit (self, task);
+      SafeguardDayNumber day
+          = get_text (own) != get_text (limit) ? count_limit (self, task, own, 0) : 0;
 
-      if (day != 0 && can_drift (self, task)
-          && (limit == NULL || day < count_wait (self, found, 0)))
+      if (day != 0 && (limit == NULL || day < count_limit (self, found, limit, 0))
+          && can_drift (self, task))
         {
           found = task;
           limit = own;

@@ -30,6 +30,22 @@ safeguard_casework_rules_cite (SafeguardCaseworkRules *self,
   return citations;
 }
 
+static gboolean
+is_wait_key (const char *key)
+{
+  return g_str_equal (key, "limit") || g_str_equal (key, "suggests")
+         || g_str_equal (key, "drifts-after");
+}
+
+/* Returns NULL unless @text is a length of time. */
+static const SafeguardLimit *
+read_wait (SafeguardCaseworkRules *rules, const char *text)
+{
+  SafeguardLimit *wait = safeguard_casework_rules_allocate (rules, sizeof (SafeguardLimit));
+
+  return safeguard_limit_parse (text, wait) ? wait : NULL;
+}
+
 static void
 check_value (const SafeguardCaseworkRules *rules,
              const char *key,
@@ -41,8 +57,7 @@ check_value (const SafeguardCaseworkRules *rules,
 
   if (g_str_equal (key, "urgency"))
     safeguard_node_as_choice (value, urgencies, log);
-  else if (g_str_equal (key, "limit") || g_str_equal (key, "suggests")
-           || g_str_equal (key, "drifts-after"))
+  else if (is_wait_key (key))
     safeguard_timescale_rule_read_limit (value, &limit, log);
   else if (g_str_equal (key, "act")
            && safeguard_casework_rules_find (rules, SAFEGUARD_CASEWORK_EVENTS, value->text) == NULL)
@@ -74,7 +89,8 @@ read_values (SafeguardCaseworkRules *rules,
       check_value (rules, key, value, log);
       *last = safeguard_casework_rules_allocate (rules, sizeof (SafeguardWhenValue));
       **last = (SafeguardWhenValue){
-          safeguard_when_read (rules, safeguard_node_get (one, "when"), log), value->text};
+          safeguard_when_read (rules, safeguard_node_get (one, "when"), log), value->text,
+          is_wait_key (key) ? read_wait (rules, value->text) : NULL};
       last = &(*last)->next;
     }
   return first;
