@@ -4,12 +4,15 @@
 #include "safeguard-cli-scroll-private.h"
 #include "safeguard-cli-year-private.h"
 
+#include <errno.h>
 #include <glib/gstdio.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "safeguard-cli-output-private.h"
 #include "safeguard-cli-response-private.h"
 #include "safeguard-cli-save-private.h"
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-text-private.h"
 
 /* What the id of a table for the public starts with. */
@@ -333,7 +336,29 @@ check_draft (const SafeguardCommand *command,
 }
 
 static gboolean
-save_tables (const SafeguardCommand *command, SafeguardResponse *response, GError **error)
+make_private_folder (const char *folder, GError **error)
+{
+  g_autofree char *name = g_filename_display_name (folder);
+
+  if (g_mkdir_with_parents (folder, 0777) == 0 && g_access (folder, W_OK) == 0)
+    return TRUE;
+  safeguard_error_set_with_remedy (
+      error, SAFEGUARD_ERROR_FILE_UNWRITABLE, &(SafeguardPlace){.source = name},
+      "Run the command again with --json instead of --output, and save the answer as " PRIVATE_FILE
+      " outside the folder of tables.",
+      "the tables were written, but " PRIVATE_FILE " was not, and next year's report needs it: %s",
+      g_strerror (errno));
+
+  return FALSE;
+}
+
+/* People may be able to write in the folder but not beside it. They still get the tables, and
+ * @private_error is set. */
+static gboolean
+save_tables (const SafeguardCommand *command,
+             SafeguardResponse *response,
+             GError **private_error,
+             GError **error)
 {
   g_autofree char *private_folder = name_private_folder (options.output);
   g_autofree char *draft = g_build_filename (private_folder, PRIVATE_FILE, NULL);
@@ -357,7 +382,8 @@ save_tables (const SafeguardCommand *command, SafeguardResponse *response, GErro
       add_table (tables, options.output, response, *id);
 
   return safeguard_cli_files_check (tables, error)
-         && safeguard_cli_files_save (private_files, error)
+         && (!make_private_folder (private_folder, private_error)
+             || safeguard_cli_files_save (private_files, error))
          && safeguard_cli_files_save (tables, error);
 }
 
@@ -424,15 +450,24 @@ static int
 save (SafeguardCommand *command, SafeguardResponse *response)
 {
   g_autoptr (GError) error = NULL;
+  g_autoptr (GError) private_error = NULL;
   gboolean is_folder = safeguard_cli_year_is_folder (options.output);
   gboolean is_workbook = !is_folder && safeguard_cli_has_ending (options.output, ".xlsx");
 
-  if (is_folder ? !save_tables (command, response, &error)
+  if (is_folder ? !save_tables (command, response, &private_error, &error)
       : is_word (options.output)
           ? !save_word (command, response, &error)
           : !safeguard_cli_year_save_file (command, response, "report", options.output, &error))
     {
       safeguard_cli_print_error (error);
+      return SAFEGUARD_EXIT_REFUSED;
+    }
+  if (private_error != NULL)
+    {
+      if (!command->json)
+        print_proof (response);
+      fflush (stdout);
+      safeguard_cli_print_error (private_error);
       return SAFEGUARD_EXIT_REFUSED;
     }
   if (command->json)

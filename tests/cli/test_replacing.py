@@ -214,5 +214,22 @@ class ContentTest(OutputTest):
         self.expect(1, 'policy', 'new', 'borchester', '--name', '\u202e')
 
 
+class ReportFolder(OutputTest):
+    def test_the_tables_are_written_if_nothing_can_be_written_beside_them(self):
+        figures = self.file('figures.csv', 'Ref,Indicator,Agency,Kind,2025-26 Q1\nI1,Referrals,Police,Number,70\n')
+        with unprivileged.public_folder() as folder:
+            unprivileged.copy(self.folder / figures, folder, 0o644)
+            (folder / 'out').mkdir()
+            (folder / 'out').chmod(0o777)
+            folder.chmod(0o555)
+            done = unprivileged.run(PROGRAM, 'report', 'figures.csv', '--year', '2025-26', '--on', '2026-04-01',
+                                    '--output', 'out', cwd=folder)
+            written = [path.name for path in (folder / 'out').iterdir()]
+        self.assertEqual((done.returncode, 'activity.csv' in written, 'report.json' in written), (1, True, False))
+        self.assertIn('out-private', done.stderr)
+        self.assertIn('--json', done.stderr)
+        self.assertNotIn('nothing was written', ' '.join(done.stderr.split()))
+
+
 if __name__ == '__main__':
     unittest.main()
