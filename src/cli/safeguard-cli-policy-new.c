@@ -5,6 +5,7 @@
 #include "safeguard-cli-day-private.h"
 #include "safeguard-cli-output-private.h"
 #include "safeguard-cli-questions-private.h"
+#include "safeguard-cli-quote-private.h"
 #include "safeguard-cli-save-private.h"
 #include "safeguard-error-private.h"
 #include "safeguard-issue-remedy-private.h"
@@ -289,7 +290,7 @@ refuse (SafeguardCommand *command, const GError *error)
   return safeguard_command_print (command, answer, print_pack);
 }
 
-/* On Windows, an ordinary path has backslashes, and cmd does not understand single quotes. */
+/* On Windows, an ordinary path has backslashes. */
 #ifdef G_OS_WIN32
 #define NEEDS_QUOTES " '\"$&;()<>|*?#`"
 #else
@@ -303,7 +304,7 @@ tell_what_next (const SafeguardCliAnswers *answers, const char *path)
   const char *area = safeguard_cli_answers_get (answers, "area");
   const char *from = safeguard_cli_answers_get (answers, "from");
   g_autofree char *file
-      = strpbrk (path, NEEDS_QUOTES) != NULL ? g_shell_quote (path) : g_strdup (path);
+      = strpbrk (path, NEEDS_QUOTES) != NULL ? safeguard_cli_quote (path) : g_strdup (path);
   g_autofree char *check = g_strdup_printf ("  safeguard policy check %s", file);
   g_autofree char *show
       = g_strdup_printf ("  safeguard policy show --packs %s --on %s %s", file, from, area);

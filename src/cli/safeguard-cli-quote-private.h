@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Quotes a value for a command that people copy into a shell. */
+/* Quotes a value for a command that people copy into Bash, or into cmd on Windows. */
 #pragma once
 
 #include <glib.h>

@@ -217,7 +217,7 @@ class AtTheTerminal(TypedTest):
         keys.answer(REVIEW, '')
         self.assertIn('--force', keys.answer(FILE, 'town-2027.yaml'))
         self.assertIn('nothing was written', keys.type('nowhere/new.yaml'))
-        self.assertIn("policy check 'our pack.yaml'", keys.type('our pack'))
+        self.assertIn('policy check "our pack.yaml"', keys.type('our pack'))
         self.assertEqual((keys.status(), self.pack('town-2027.yaml'), self.pack('our pack.yaml')['title']),
                          (0, first, 'Ours'))
 

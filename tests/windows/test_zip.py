@@ -66,6 +66,11 @@ class ZipTest(CommandTest):
         name = self.file('Tŷ Môn – ä.json', '\ufeff' + json.dumps(CONCERN).replace(', ', ',\r\n'))
         self.assertIn('Safeguarding concerns', self.text('assess', '--policy', 'stockport', name))
 
+    def test_a_printed_value_is_quoted_for_cmd(self):
+        self.text('new', 'concern', 'c.json', '--area', 'rutland')
+        shown = self.text('add', 'c.json', 'note', r'id=A!b\c $d', 'text=He is neglected at home')
+        self.assertIn(r'note="A!b\c $d"', ' '.join(shown.split()))
+
     def test_star(self):
         shutil.copytree(FOLDER / 'examples' / 'diary', self.folder / 'diary')
         asked = ('diary', '--policy', 'stockport', '--at', '2019-10-16')
