@@ -115,10 +115,9 @@ safeguard_page_cut (SafeguardPage *self, guint below)
   guint lines = safeguard_page_count_lines (self, 0),
         most = safeguard_page_get_height (self) - below;
   gsize end = 0;
-  /* On a short terminal nothing is cut without a count, so cutting one line saves nothing. */
-  gboolean is_short = safeguard_page_is_on_short_terminal (self);
 
-  if (lines <= MAX (most, self->n_advice_lines + (is_short ? 1 : 0)))
+  /* Nothing is cut without a count, so cutting one line saves nothing. */
+  if (lines <= MAX (most, self->n_advice_lines + 1))
     return;
 
   guint kept = most - 1;
@@ -130,9 +129,7 @@ safeguard_page_cut (SafeguardPage *self, guint below)
   for (guint n = 0; n < kept; end++)
     n += self->text->str[end] == '\n' ? 1 : 0;
   g_string_truncate (self->text, end);
-  /* Advice that exactly fills the screen leaves no room for the count. */
-  if (kept != most || is_short)
-    safeguard_page_more (self, lines - kept, "lines (see --explain)");
+  safeguard_page_more (self, lines - kept, "lines (see --explain)");
 }
 
 gboolean

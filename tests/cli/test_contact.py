@@ -106,6 +106,11 @@ class ContactOfToday(CommandTest):
         del case['absent'][0]
         self.assertIn('Is a child in danger right now? Call 999.', self.screen(case))
 
+    def test_questions_are_counted_when_the_advice_would_fill_the_screen(self):
+        shown = self.screen({'present': ['goes-missing', 'good-progress'],
+                             'absent': ['significant-harm', 'likely-significant-harm']})
+        self.assertRegex(shown.splitlines()[-1], r'and \d+ more lines')
+
     def test_what_was_read_in_an_older_edition_is_said_once(self):
         shown = ' '.join(self.screen({'present': ['disabled']}).split())
         self.assertEqual(shown.count('not been checked against the 2026 guidance'), 1)

@@ -18,18 +18,28 @@ def words(text):
     return ' '.join(text.split())
 
 
+def as_list(drawn):
+    """The steps as the command lays them out when it needs a line for its count."""
+    def join(found):
+        details = '; '.join(filter(None, found.groups()[1:]))
+        return f'- {found[1]}' + (f' ({details})' if details else '')
+
+    drawn = re.sub(r'^  do +(.*)(?:\n  who +(.*))?(?:\n  when +(.*))?', join, drawn, flags=re.M)
+    return re.sub(r'^  then +', '- ', drawn, flags=re.M)
+
+
 class ScreensTest(test_conformance.ConformanceTest):
     def assert_prints(self, asked, answer):
         """Questions that do not fit on the first screen must be counted there, and shown with --explain."""
         printed = self.text(*asked)
         summary = answer['summary']
-        # Advice that exactly fills the screen leaves no room for the count.
-        if re.search(r'and \d+ more lines? \(see --explain\)', printed) or len(printed.splitlines()) == 25:
+        if re.search(r'and \d+ more lines? \(see --explain\)', printed):
             n_shown = printed.count('\n  ? ')
             for question in summary['questions'][n_shown:]:
                 self.assertIn(question['ask'], words(self.text(*asked, '--explain')))
             answer = {**answer, 'summary': {**summary, 'questions': summary['questions'][:n_shown]}}
-        expected = words(re.sub(r'(more steps?) on the checklist', r'\1 (see --explain)', draw(answer)))
+        drawn = as_list(draw(answer)) if '\n- ' in printed else draw(answer)
+        expected = words(re.sub(r'(more steps?) on the checklist', r'\1 (see --explain)', drawn))
         self.assertEqual(words(printed)[:len(expected)], expected)
 
     def test_all(self):
