@@ -131,7 +131,9 @@ print_item (SafeguardTable *checklist, guint row, GHashTable *numbers, Safeguard
 static void
 print_checklist (SafeguardTable *checklist, JsonObject *answer, SafeguardPage *page)
 {
-  g_autoptr (GHashTable) numbers = safeguard_cli_index_tasks (answer);
+  g_autoptr (GHashTable) numbers = safeguard_json_boolean (answer, "is_fed")
+                                       ? g_hash_table_new (g_str_hash, g_str_equal)
+                                       : safeguard_cli_index_tasks (answer);
   const char *heading = NULL;
   gboolean has_section = FALSE;
 

@@ -465,6 +465,7 @@ answer_by (SafeguardDoor *self,
   read->found = aside->found;
   read->due_list = aside->due_list;
   read->lacks_overlay = aside->lacks_overlay;
+  read->is_fed = aside->is_fed;
   read->record_files = aside->record_files;
   if (asking.good)
     {

@@ -73,6 +73,7 @@ typedef struct
   const SafeguardWalkReport *found; /* see SafeguardAside */
   SafeguardDueList **due_list;      /* see SafeguardAside */
   gboolean *lacks_overlay;          /* see SafeguardAside */
+  gboolean *is_fed;                 /* see SafeguardAside */
   GHashTable *record_files;         /* see SafeguardAside */
 } SafeguardRequest;
 
@@ -275,6 +276,8 @@ typedef struct
   SafeguardDueList **due_list;
   /* Is set to TRUE if a stored record is evaluated without one of its overlays. May be NULL. */
   gboolean *lacks_overlay;
+  /* Is set to TRUE if a fed record is evaluated. May be NULL. */
+  gboolean *is_fed;
   /* For a list, this gets each random id and the path of its record, if that has a file to itself.
    * It must free both strings. May be NULL. */
   GHashTable *record_files;

@@ -2,6 +2,7 @@
 /* Makes and evaluates the record for a request whose input is a simple file. */
 #include "safeguard-request-record-private.h"
 
+#include "safeguard-feed-log-private.h"
 #include "safeguard-record-overlays-private.h"
 #include "safeguard-result-details-private.h"
 
@@ -74,6 +75,8 @@ safeguard_request_evaluate (const SafeguardRequest *request,
 {
   if (request->lacks_overlay != NULL && safeguard_record_overlays_find_missing (record) != NULL)
     *request->lacks_overlay = TRUE;
+  if (request->is_fed != NULL && safeguard_area_record_is_fed (record))
+    *request->is_fed = TRUE;
 
   return safeguard_request_is_now (request, &at)
              ? safeguard_area_record_evaluate_now (record, at, request->known, error)
