@@ -375,7 +375,8 @@ run_caseload (SafeguardCommand *command)
       safeguard_cli_caseload_print_warning (response, notes, warnings[i]);
   if (options.csv || options.ics)
     safeguard_cli_caseload_print_warning (response, notes, "data-errors");
-  if (safeguard_cli_caseload_has_note (response, notes, "unreadable"))
+  if (safeguard_cli_caseload_has_note (response, notes, "unreadable")
+      || safeguard_cli_caseload_has_note (response, notes, "missing-overlay"))
     status = SAFEGUARD_EXIT_REFUSED;
   /* The notes follow the figures, and mean nothing if the figures could not be written. */
   if (options.csv && fflush (stdout) == 0 && !ferror (stdout))

@@ -27,7 +27,7 @@ class Incomplete(unittest.TestCase):
             (self.folder / 'records.jsonl').write_text(f'{line}\n{json.dumps(SOUND)}\n')
             command = [os.environ['SAFEGUARD'], 'caseload', 'records.jsonl', '--year', '2026-12-15', *options]
             done = subprocess.run(command, cwd=self.folder, capture_output=True, text=True, check=False)
-            self.assertEqual(done.returncode, int('damaged' in name), (name, done.stderr))
+            self.assertEqual(done.returncode, int(name != 'complete'), (name, done.stderr))
             yield name != 'complete', done
 
     def test_csv_has_a_row(self):
