@@ -440,6 +440,15 @@ class ReadingTest(unittest.TestCase):
             file = LEEDS.ask_file('review', {'id': 'r', 'events': LEEDS.date_events(self.ASKED + events)}, 9)
             self.assertEqual(*(answer['result']['returns_missing'] for answer in (file, as_json(handle))), agencies)
 
+    def test_agencies_are_divided_in_a_files_first_event(self):
+        missing = []
+        for agencies in 'police, school', ['police', 'school']:
+            events = [('information-requested', 0, {'agencies': agencies}), ('notification-sent', 0),
+                      ('information-received', 2, {'by': 'police'})]
+            file = LEEDS.ask_file('review', {'id': 'r', 'events': LEEDS.date_events(events)}, 9)
+            missing.append(file['result']['returns_missing'])
+        self.assertEqual((missing[0], len(missing[0])), (missing[1], 1))
+
 
 class IncidentTest(unittest.TestCase):
     NOTIFIED = [('authority-aware', 0), ('notification-sent', 1)]

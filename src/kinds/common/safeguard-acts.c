@@ -335,15 +335,24 @@ safeguard_acts_find_first (const SafeguardActsFile *file, const char *type)
   return NULL;
 }
 
+/* @leading is NULL, unless @event gets the file's own members too. */
 static gboolean
-import_event (SafeguardAreaRecord *record, const SafeguardNode *event, GError **error)
+import_event (SafeguardAreaRecord *record,
+              const SafeguardNode *event,
+              const EventWithHead *leading,
+              GError **error)
 {
   gboolean is_guess = FALSE;
   g_autoptr (SafeguardDocument) divided
       = safeguard_agencies_divide (record, safeguard_node_say (event, "type"), event, &is_guess);
+  const SafeguardNode *fields = divided != NULL ? safeguard_document_get_root (divided) : event;
 
-  return safeguard_area_record_import (
-      record, divided != NULL ? safeguard_document_get_root (divided) : event, error);
+  if (leading == NULL || event->kind != SAFEGUARD_NODE_MAP)
+    return safeguard_area_record_import (record, fields, error);
+
+  EventWithHead with_head = {fields, leading->file, leading->origin, leading->head};
+
+  return safeguard_area_record_import_written (record, write_with_head, &with_head, error);
 }
 
 gboolean
@@ -365,9 +374,8 @@ safeguard_acts_convert (SafeguardAreaRecord *record,
   if (leading.event == NULL)
     leading.event = safeguard_acts_find_first (file, NULL);
   SAFEGUARD_NODE_FOREACH (event, events)
-    if (event == leading.event && event->kind == SAFEGUARD_NODE_MAP
-            ? !safeguard_area_record_import_written (record, write_with_head, &leading, error)
-            : !is_skipped (file, event) && !import_event (record, event, error))
+    if (!is_skipped (file, event)
+        && !import_event (record, event, event == leading.event ? &leading : NULL, error))
       return FALSE;
 
   return TRUE;
