@@ -496,6 +496,9 @@ safeguard_level_ruling_get_outcome (SafeguardLevelRuling *self)
   g_return_val_if_fail (SAFEGUARD_IS_LEVEL_RULING (self) && self->match != NULL,
                         SAFEGUARD_OUTCOME_UNDETERMINED);
 
+  if (safeguard_level_ruling_peek_no_duties (self) != NULL)
+    return SAFEGUARD_OUTCOME_UNDECIDED;
+
   return self->match->outcome;
 }
 
@@ -537,6 +540,9 @@ int
 safeguard_level_ruling_get_highest_possible (SafeguardLevelRuling *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_LEVEL_RULING (self) && self->match != NULL, 0);
+
+  if (safeguard_level_ruling_peek_no_duties (self) != NULL)
+    return 0;
 
   gint32 possible
       = safeguard_thresholds_reach (self->thresholds, self->harm, self->match->possible);
@@ -586,6 +592,9 @@ safeguard_level_ruling_get_assessment (SafeguardLevelRuling *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_LEVEL_RULING (self) && self->match != NULL, NULL);
 
+  if (safeguard_level_ruling_peek_no_duties (self) != NULL)
+    return NULL;
+
   const SafeguardLevelRow *row = safeguard_level_ruling_peek_row (self);
 
   return row != NULL ? row->assessment : NULL;
@@ -606,6 +615,9 @@ const char *
 safeguard_level_ruling_get_coordinator (SafeguardLevelRuling *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_LEVEL_RULING (self) && self->match != NULL, NULL);
+
+  if (safeguard_level_ruling_peek_no_duties (self) != NULL)
+    return NULL;
 
   const SafeguardLevelRow *row = safeguard_level_ruling_peek_row (self);
 
@@ -628,6 +640,10 @@ safeguard_level_ruling_get_route (SafeguardLevelRuling *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_LEVEL_RULING (self) && self->match != NULL, NULL);
 
+  if (safeguard_level_ruling_peek_no_duties (self) != NULL
+      && !safeguard_level_ruling_is_emergency (self))
+    return NULL;
+
   const SafeguardRoute *route = safeguard_level_ruling_peek_front_door (self);
 
   return route != NULL ? route->id : NULL;
@@ -648,6 +664,9 @@ const char *
 safeguard_level_ruling_get_consent (SafeguardLevelRuling *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_LEVEL_RULING (self) && self->match != NULL, NULL);
+
+  if (safeguard_level_ruling_peek_no_duties (self) != NULL)
+    return NULL;
 
   return self->thresholds->consent;
 }
@@ -797,6 +816,9 @@ safeguard_level_ruling_get_sharing (SafeguardLevelRuling *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_LEVEL_RULING (self) && self->match != NULL, NULL);
 
+  if (safeguard_level_ruling_peek_no_duties (self) != NULL)
+    return NULL;
+
   return self->thresholds->sharing;
 }
 
@@ -814,6 +836,9 @@ GListModel *
 safeguard_level_ruling_get_trace (SafeguardLevelRuling *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_LEVEL_RULING (self) && self->match != NULL, NULL);
+
+  if (safeguard_level_ruling_peek_no_duties (self) != NULL)
+    return safeguard_list_new_empty (SAFEGUARD_TYPE_TRACE);
 
   SafeguardExplained explained = safeguard_level_ruling_explain (self);
 

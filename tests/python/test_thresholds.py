@@ -150,6 +150,12 @@ class OfToday(unittest.TestCase):
                 self.assertIsNotNone(inside.duty)
                 self.assertEqual((outside.duty, outside.level, outside.suggested_level, outside.statute), (None,) * 4)
                 self.assertEqual((len(outside.clocks), len(outside.also_owed)), (0, 0))
+                self.assertIsNotNone(inside.get_sharing())
+                self.assertEqual((outside.get_consent(), outside.get_sharing(), outside.get_assessment(),
+                                  outside.get_coordinator()), (None,) * 4)
+                self.assertEqual((outside.get_outcome(), outside.get_highest_possible(), len(outside.get_trace())),
+                                 ('undecided', 0, 0))
+                self.assertEqual(outside.get_route(), inside.get_route() if danger else None)
                 self.assertEqual([one.code for one in outside.findings], ['immediate-danger'] * danger)
                 self.assertEqual((outside.summary.urgency, outside.emergency), ('now', danger))
                 self.assertIn('Wales', outside.summary.to_text())

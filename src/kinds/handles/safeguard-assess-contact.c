@@ -79,8 +79,9 @@ add_danger (const char *const *present, GError **error)
  *
  * @area can also be a district or a council's code. For a place in Wales, Scotland or Northern
  * Ireland, the summary says that England's law does not apply, and who to call. The result then has
- * no duty, level or clocks. If the area's own arrangements have expired or are not included, the
- * national rules and the model's suggestions are used, and the summary has a notice that says so.
+ * none of England's rules, such as a duty, level or clock. If the area's own arrangements have
+ * expired or are not included, the national rules and the model's suggestions are used, and the
+ * summary has a notice that says so.
  *
  * This function reads the installed packs once, such as an overlay with your council's telephone
  * numbers, and reads the system clock if @at is %NULL. For a result that can be reproduced, get a
