@@ -51,7 +51,9 @@ class ScreensTest(test_conformance.ConformanceTest):
                 if not test_conformance.can_be_said(request) or request.get('explain') or 'format' in request:
                     continue
                 asked = [*self.arguments(request), '--packs', str(CONFORMANCE / 'packs')]
-                if request['verb'] in SPEAK_FOR_NOW and 'at' not in request:
+                # With no date at all, --json counts to today, and the text of these two gives only the due date.
+                is_undated = request['verb'] in ('due', 'vote') and 'on' not in request
+                if (request['verb'] in SPEAK_FOR_NOW or is_undated) and 'at' not in request:
                     asked += ['--at', '2026-12-24T11:00']
                 with self.subTest(path.stem + ': ' + vector['name']):
                     out = self.run_command(*asked, '--json', *(['--lapsed'] if 'policy' in request else []))[1]

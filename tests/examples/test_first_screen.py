@@ -11,7 +11,7 @@ import printed
 
 LINES = 25
 # What is asked for as a file, for a program, or in full.
-WHOLE = re.compile(r'--(explain|json|ics|format|release-note|readings|activity)\b'
+WHOLE = re.compile(r'--(explain|json|ics|format|release-note|readings|activity|missing)\b'
                    r'|--section (facts|procedures)\b|^safeguard (add|show) .*--(list|checklist|events)\b'
                    r'|[>|]|^openssl|fund import|policy new|# refused')
 STOCKPORT = pathlib.Path('examples', 'stockport')
