@@ -6,7 +6,6 @@
 #include "safeguard-review-checklist-private.h"
 #include "safeguard-safety-notice-private.h"
 #include "safeguard-short-headline-private.h"
-#include "safeguard-text-reading-private.h"
 
 #define ACTIONS "Actions"
 #define MAX_CHARACTERS_SHOWN 100
@@ -199,35 +198,6 @@ add_step (const Actions *self,
   safeguard_plan_add (self->plan, &parts);
 }
 
-/* A record about a child makes a fuller check of all its text, and so does any stored reading. */
-static void
-warn_of_danger (SafeguardPlan *plan, const SafeguardActionPlan *actions, const GPtrArray *events)
-{
-  if (plan->result->kind->is_about_child || events == NULL)
-    return;
-
-  g_autoptr (GHashTable) dangers = g_hash_table_new (g_str_hash, g_str_equal);
-
-  for (guint i = 0; i < events->len; i++)
-    if (!safeguard_text_reading_is_stored (events->pdata[i], "what")
-        && safeguard_text_reading_get (&plan->result->context, events->pdata[i], "what", FALSE)
-               >= SAFEGUARD_PROSE_DANGER)
-      g_hash_table_add (dangers,
-                        (gpointer)safeguard_event_peek_particular (events->pdata[i], "what"));
-  for (guint i = 0; i < actions->actions->len; i++)
-    {
-      const SafeguardPlanAction *action = actions->actions->pdata[i];
-
-      if (action->status != SAFEGUARD_PLAN_OPEN || action->what == NULL
-          || !g_hash_table_contains (dangers, action->what))
-        continue;
-      safeguard_summary_put_safety_notice_first (
-          &plan->answer,
-          "An open action may describe immediate danger. If a child is in danger now, call 999.");
-      return;
-    }
-}
-
 void
 safeguard_actions_propose (SafeguardPlan *plan,
                            const SafeguardActionPlan *actions,
@@ -252,7 +222,6 @@ safeguard_actions_propose (SafeguardPlan *plan,
                   .changes = changes,
                   .events = index};
 
-  warn_of_danger (plan, actions, events);
   for (guint i = 0, n_dated = 0; i < actions->actions->len; i++)
     {
       const SafeguardPlanAction *action = actions->actions->pdata[i];

@@ -1,10 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-added-fields-private.h"
 
-#include "safeguard-free-text-private.h"
 #include "safeguard-ids-private.h"
 #include "safeguard-pack-fields-private.h"
-#include "safeguard-plain-notes-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-typed-entries-private.h"
 
@@ -100,83 +98,6 @@ has_happened (const SafeguardResult *result, SafeguardEvent *event)
   return safeguard_moment_compare (safeguard_event_peek_moment (event), &result->context.at) <= 0;
 }
 
-/* Several words, in a field that may have come from a pack. */
-static gboolean
-may_be_pack_text (SafeguardEvent *event, const SafeguardNode *value)
-{
-  static const char *const common[] = {SAFEGUARD_FIELD_REASON, SAFEGUARD_FIELD_RECORDED_BY, NULL};
-
-  if (value->kind != SAFEGUARD_NODE_SCALAR || strchr (value->text, ' ') == NULL)
-    return FALSE;
-
-  /* These fields come from the application or the library. */
-  if (g_str_has_prefix (value->key, "x-") || g_strv_contains (common, value->key))
-    return FALSE;
-
-  gboolean is_note_text = safeguard_event_is_note (event) && g_str_equal (value->key, "text");
-
-  return !is_note_text;
-}
-
-static gboolean
-is_added (const SafeguardResult *result, const char *event_type, const char *field)
-{
-  const GPtrArray *additions = peek_additions (result->kind, result->context.policy);
-
-  for (guint i = 0; additions != NULL && i < additions->len; i++)
-    {
-      const SafeguardTypedEvent *type = additions->pdata[i];
-
-      if (g_str_equal (type->kind, result->kind->name) && g_str_equal (type->adds_to, event_type)
-          && safeguard_node_get (safeguard_node_get (type->node, "fields"), field) != NULL)
-        return TRUE;
-    }
-
-  return FALSE;
-}
-
-/* @described keeps the fields of each type of event. An unknown type has its own warning. */
-static gboolean
-is_dropped (SafeguardResult *result,
-            GHashTable *described,
-            SafeguardEvent *event,
-            const char *field)
-{
-  const char *type = safeguard_event_get_event_type (event);
-
-  if (safeguard_is_pack_field (safeguard_event_peek_payload (event, NULL), field))
-    return !is_added (result, type, field);
-  if (!g_hash_table_contains (described, type))
-    g_hash_table_insert (described, (gpointer)type,
-                         result->kind->describe (&result->context, type, NULL));
-
-  const SafeguardFields *fields = g_hash_table_lookup (described, type);
-
-  return fields != NULL && safeguard_fields_find (fields, field) == NULL;
-}
-
-static void
-free_description (gpointer fields)
-{
-  if (fields != NULL)
-    safeguard_fields_unref (fields);
-}
-
-/* Renaming a field, or opening the record without its pack, must not hide danger or harm. */
-static void
-check_dropped_text (SafeguardResult *result)
-{
-  const GPtrArray *events = safeguard_history_get_events (result->context.history);
-  g_autoptr (GHashTable) described
-      = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, free_description);
-
-  for (guint i = events->len; i-- > 0;)
-    SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (events->pdata[i], NULL))
-      if (may_be_pack_text (events->pdata[i], value) && has_happened (result, events->pdata[i])
-          && is_dropped (result, described, events->pdata[i], value->key))
-        safeguard_result_check_free_text (result, events->pdata[i], value->key);
-}
-
 void
 safeguard_added_fields_read (SafeguardResult *result)
 {
@@ -201,5 +122,4 @@ safeguard_added_fields_read (SafeguardResult *result)
           g_ptr_array_add (events, g_object_ref (all->pdata[j]));
       safeguard_typed_entries_read (result, type, events);
     }
-  check_dropped_text (result);
 }

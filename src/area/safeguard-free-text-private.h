@@ -6,20 +6,15 @@
 /* The check that a record needs if its text may describe harm or danger. `step-done` ends it. A
  * record with an event that rules out danger uses safeguard-text-danger-private.h for danger. */
 
-/* Finds the stored readings that need a check. Call it while the history has all its events. */
+/* Finds the readings that need a check. Call it while the history has all its events. */
 void safeguard_free_text_read (SafeguardResult *result);
-/* Does the same for a plain note, or a field that a pack declares, if it has no stored reading. */
-void safeguard_result_check_free_text (SafeguardResult *result,
-                                       SafeguardEvent *event,
-                                       const char *field);
-/* The field of @event in which that function found danger, or NULL. */
-const char *safeguard_event_peek_danger_field (SafeguardEvent *event);
 /* Asks for a check of @field, which @event must have, whatever its words were read as. */
 void safeguard_free_text_ask_about_harm (SafeguardResult *result,
                                          SafeguardEvent *event,
                                          const char *field);
-/* Warns about unchecked danger. Call it when all the text has been found. */
-void safeguard_free_text_finish (SafeguardResult *result);
+/* Warns about unchecked danger. Call it when all the text has been found. @stored has the entries
+ * that the history was made from. */
+void safeguard_free_text_finish (SafeguardResult *result, const GPtrArray *stored);
 /* The notice for harm that nobody has checked, or NULL. (transfer full) */
 char *safeguard_free_text_dup_harm_notice (SafeguardResult *result);
 /* The name of the first check that has no answer, or NULL. */

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-plain-notes-private.h"
 
-#include "safeguard-free-text-private.h"
 #include "safeguard-history-steal-private.h"
 #include "safeguard-listing-private.h"
 #include "safeguard-record-private.h"
@@ -67,8 +66,6 @@ safeguard_plain_notes_read (SafeguardResult *result)
                                      &context->at)
                <= 0)
       g_ptr_array_add (context->notes, g_object_ref (all->pdata[order[i]]));
-  for (guint i = context->notes->len; i-- > 0;)
-    safeguard_result_check_free_text (result, context->notes->pdata[i], "text");
 }
 
 void

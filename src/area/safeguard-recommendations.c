@@ -4,7 +4,6 @@
 #include "safeguard-actions-private.h"
 #include "safeguard-area-record-private.h"
 #include "safeguard-event-fields-private.h"
-#include "safeguard-free-text-private.h"
 #include "safeguard-history-index-private.h"
 #include "safeguard-history-steal-private.h"
 #include "safeguard-listing-private.h"
@@ -211,7 +210,6 @@ receive (SafeguardResult *result, SafeguardEvent *event, GHashTable *index, GPtr
 {
   const char *reference = get_text (event, REFERENCE);
 
-  safeguard_result_check_free_text (result, event, "what");
   if (reference == NULL || g_hash_table_contains (index, reference))
     {
       warn (result, event, "does not identify a new recommendation");
@@ -262,8 +260,6 @@ follow_up (SafeguardResult *result, SafeguardEvent *event, GHashTable *index)
   const char *reference = get_text (event, is_response ? REFERENCE : LINK);
   Recommendation *one = reference != NULL ? g_hash_table_lookup (index, reference) : NULL;
 
-  if (is_response)
-    safeguard_result_check_free_text (result, event, "response");
   if (one == NULL && !is_response && reference != NULL && strchr (reference, '/') != NULL)
     g_ptr_array_add (g_object_get_data (G_OBJECT (result), OUTWARD), event);
   else if (one == NULL)

@@ -6,12 +6,26 @@
 #include "safeguard-words-prose-private.h"
 
 /* An event's text is read once, when it is added. The event stores the result for each field in
- * `text-read`, so that a later reader cannot change it. */
+ * `text-read`, so that a later reader cannot change it. An evaluation also sees a reading for text
+ * that was stored without one: see safeguard-unread-text-private.h. */
 
 /* Whether the area allows text to be read. */
 gboolean safeguard_text_reading_is_on (SafeguardPolicy *policy);
 /* Whether an event of @type answers a check for danger. */
 gboolean safeguard_text_reading_ends_danger (const char *type);
+/* Text is read if its field is for prose, the rules cover that field of this @type of event, and
+ * the text is not just a reference or an id. */
+gboolean safeguard_field_is_prose (const SafeguardField *field);
+gboolean
+safeguard_text_reading_covers (const SafeguardKind *kind, const char *type, const char *field);
+gboolean safeguard_text_reading_is_reference (const SafeguardNode *value);
+/* Reads @value, from an event on @day that follows the history of @context. Returns the name of the
+ * reading, which is static. */
+const char *safeguard_text_reading_make (const SafeguardKind *kind,
+                                         const SafeguardContext *context,
+                                         const char *type,
+                                         const SafeguardNode *value,
+                                         SafeguardDayNumber day);
 /* Whether the fields that are @given include any text to read. */
 gboolean safeguard_text_reading_applies (const SafeguardKind *kind,
                                          const SafeguardFields *fields,
@@ -25,15 +39,12 @@ void safeguard_text_reading_write (const SafeguardKind *kind,
                                    SafeguardDayNumber day,
                                    SafeguardEvent *replaced,
                                    SafeguardJson *json);
-gboolean safeguard_text_reading_is_stored (SafeguardEvent *event, const char *field);
+/* The name of the reading that @event has for @field, or NULL. */
+const char *safeguard_text_reading_peek_name (SafeguardEvent *event, const char *field);
 /* Whether a field that may describe danger also needs a check for harm. */
 gboolean safeguard_text_reading_has_harm_too (SafeguardEvent *event, const char *field);
-/* What a field of @event may describe. Text with no stored reading is checked as it was before
- * version 1.6: for danger in some built-in fields, and for harm too if @is_pack_text. */
-SafeguardProse safeguard_text_reading_get (const SafeguardContext *context,
-                                           SafeguardEvent *event,
-                                           const char *field,
-                                           gboolean is_pack_text);
+/* What a field of @event may describe. */
+SafeguardProse safeguard_text_reading_get (SafeguardEvent *event, const char *field);
 /* Whether a field that gets no check plainly describes present danger. */
 gboolean safeguard_text_reading_warns_of_danger (SafeguardEvent *event, const char *field);
 /* Whether the kind itself asks about any harm in @field. */

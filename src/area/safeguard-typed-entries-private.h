@@ -17,8 +17,8 @@ typedef struct
 
 void safeguard_fields_add_typed (SafeguardFields *fields, const SafeguardTypedEvent *type);
 
-/* Gives a new @result the entries of @type, and checks their text for danger and harm. @type must
- * last as long as @result. Takes @events. */
+/* Gives a new @result the entries of @type. @type must last as long as @result.
+ * Takes @events. */
 void safeguard_typed_entries_read (SafeguardResult *result,
                                    const SafeguardTypedEvent *type,
                                    GPtrArray *events);

@@ -4,7 +4,6 @@
 
 #include <math.h>
 
-#include "safeguard-free-text-private.h"
 #include "safeguard-ids-private.h"
 #include "safeguard-listing-table-private.h"
 #include "safeguard-proceeding-private.h"
@@ -250,8 +249,10 @@ check_shares (SafeguardResult *result, const SafeguardTypedEntries *self, guint 
     }
 }
 
-static void
-take_entries (SafeguardResult *result, const SafeguardTypedEvent *type, GPtrArray *events)
+void
+safeguard_typed_entries_read (SafeguardResult *result,
+                              const SafeguardTypedEvent *type,
+                              GPtrArray *events)
 {
   GPtrArray *all = g_object_get_qdata (G_OBJECT (result), entries_quark ());
   SafeguardTypedEntries *self = g_new (SafeguardTypedEntries, 1);
@@ -269,39 +270,6 @@ take_entries (SafeguardResult *result, const SafeguardTypedEvent *type, GPtrArra
       add_row (result, self, events->pdata[i]);
       check_shares (result, self, i);
     }
-}
-
-/* A field of another type can have text from before the pack changed it. */
-static gboolean
-has_text (const SafeguardTypedField *field, SafeguardEvent *event)
-{
-  const char *text = safeguard_event_peek_particular (event, field->id);
-  double number;
-
-  if (text == NULL || field->type == SAFEGUARD_TYPED_TEXT)
-    return text != NULL;
-
-  return field->choices != NULL
-             ? safeguard_node_get (field->choices, text) == NULL && strchr (text, ' ') != NULL
-             : !read_number (field, text, &number);
-}
-
-static void
-check_text (SafeguardResult *result, const SafeguardTypedEvent *type, SafeguardEvent *event)
-{
-  for (guint i = 0; i < type->n_fields; i++)
-    if (!type->fields[i].is_topic && has_text (&type->fields[i], event))
-      safeguard_result_check_free_text (result, event, type->fields[i].id);
-}
-
-void
-safeguard_typed_entries_read (SafeguardResult *result,
-                              const SafeguardTypedEvent *type,
-                              GPtrArray *events)
-{
-  for (guint i = events->len; i-- > 0;)
-    check_text (result, type, events->pdata[i]);
-  take_entries (result, type, events);
 }
 
 /* The procedure ignores a repeat, and an act after closure, so the tables do too. */
@@ -368,11 +336,10 @@ read_acts (SafeguardResult *result, const SafeguardProceedingRuling *ruling)
           if (!g_str_equal (name, act->id)
               && (act->also == NULL || !g_strv_contains ((const char *const *)act->also, name)))
             continue;
-          check_text (result, type, all->pdata[j]);
           if (events->len < n)
             g_ptr_array_add (events, all->pdata[j]);
         }
-      take_entries (result, type, events);
+      safeguard_typed_entries_read (result, type, events);
     }
 }
 

@@ -19,7 +19,7 @@ static const char *
 get_unread_text (SafeguardEvent *event)
 {
   if (!safeguard_event_is_note (event) || safeguard_event_peek_field (event, "reading") != NULL
-      || safeguard_text_reading_is_stored (event, "text"))
+      || safeguard_text_reading_peek_name (event, "text") != NULL)
     return NULL;
 
   const char *text = safeguard_event_peek_particular (event, "text");

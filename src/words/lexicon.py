@@ -152,7 +152,6 @@ class Lists:
 
     def __init__(self, folder: pathlib.Path) -> None:
         self.folder = folder
-        self.is_older = folder.parent.name == 'older'  # see older/README.md
         self.spelling = dict(re.split(r'\s*=\s*', line, maxsplit=1) for line in self.lines('spelling.txt'))
         self.labels: dict[str, int] = {name: number for number, name in enumerate(KNOWN)}
         self.members: dict[tuple[str, ...], set[int]] = {}
@@ -229,9 +228,7 @@ class Lists:
                       for one, plus, other in (sign.partition('+') for sign in self.points) if plus)
 
     def lines(self, name: str) -> Iterator[str]:
-        is_shared = self.is_older and not (self.folder / name).exists()
-        folder = self.folder.parents[1] / 'lists' if is_shared else self.folder
-        for line in (folder / name).read_text(encoding='utf-8').splitlines():
+        for line in (self.folder / name).read_text(encoding='utf-8').splitlines():
             line = line.split('#')[0].strip()
             if line:
                 yield line
@@ -400,7 +397,7 @@ def tables(lists: Lists) -> Iterator[str]:
     yield from numbers('guint8', 'person_words', (PERSON_WORDS.index(lists.people[word]) for word in people))
     yield from texts('kept', sorted(lists.lines('not-slips.txt'), key=str.encode))
 
-    yield f'const SafeguardLexicon safeguard_{"older_" if lists.is_older else ""}lexicon = {{'
+    yield 'const SafeguardLexicon safeguard_lexicon = {'
     for name in ('words', 'typed', 'meant', 'kept', 'either', 'or_else', 'stems', 'members', 'labels', 'frames',
                  'phrases', 'phrase_stems', 'people'):
         yield f'  .{name} = {name.upper()},'
@@ -409,7 +406,6 @@ def tables(lists: Lists) -> Iterator[str]:
                  'label_bits', 'topics', 'person_words'):
         yield f'  .{name} = {name},'
     yield f'  .n_classes = {lists.n_classes}, .n_frames = {len(lists.frames)},'
-    yield f'  .is_older = {int(lists.is_older)},'
     yield '};'
 
 
@@ -429,7 +425,7 @@ def main(folder: str, source: str, *notes: str) -> None:
     if notes:
         lists.take_signs_of(map(pathlib.Path, notes))
     lines = ['/* SPDX-License-Identifier: LGPL-2.1-or-later */', '/* Made from the lists of words. */',
-             '#include "safeguard-lexicon-private.h"', *tables(lists), *([] if lists.is_older else meanings(lists))]
+             '#include "safeguard-lexicon-private.h"', *tables(lists), *meanings(lists)]
     pathlib.Path(source).write_text('\n'.join(lines) + '\n', encoding='utf-8')
 
 

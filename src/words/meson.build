@@ -43,13 +43,3 @@ safeguard_generated += custom_target('lexicon',
   command: [python, lexicon_script, lexicon_folder, '@OUTPUT@'],
   depend_files: lexicon_lists,
 )
-
-# For text that version 1.5 stored: see older/README.md.
-safeguard_sources += files('older/safeguard-words-danger.c', 'older/safeguard-words-harm.c')
-older_lexicon = custom_target('older-lexicon',
-  output: 'safeguard-older-lexicon.c',
-  command: [python, lexicon_script, meson.current_source_dir() / 'older/lists', '@OUTPUT@'],
-  depend_files: lexicon_lists + files('older/lists/classes.txt', 'older/lists/frames.txt',
-    'older/lists/points.txt', 'older/lists/spelling.txt'),
-)
-safeguard_generated += older_lexicon

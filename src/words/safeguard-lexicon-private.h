@@ -155,10 +155,9 @@ typedef struct
   const guint *first_sign;               /* of each kind; one more place than there are kinds */
   const guint16 *pair_highs, *pair_lows; /* the halves of the sorted keys of the pairs */
   guint n_classes, n_frames;
-  gboolean is_older; /* see older/README.md */
 } SafeguardLexicon;
 
-extern const SafeguardLexicon safeguard_lexicon, safeguard_older_lexicon;
+extern const SafeguardLexicon safeguard_lexicon;
 /* The meanings in facts.txt, followed by one for harmless phrases. */
 extern const SafeguardMeaning safeguard_meanings[], *const safeguard_ordinary;
 

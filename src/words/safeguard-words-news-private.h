@@ -18,7 +18,6 @@ typedef enum
 {
   SAFEGUARD_READ_NOTE,
   SAFEGUARD_READ_FIELD, /* a few words, such as "Neglect strategy", may not be about a child */
-  SAFEGUARD_READ_OLDER, /* with the lexicon of version 1.5: see older/README.md */
 } SafeguardReadAs;
 
 /* As safeguard_words_read_note(), and sets @news unless it is NULL. */

@@ -9,14 +9,14 @@
 #include "safeguard-list-private.h"
 #include "safeguard-words-neutral-private.h"
 
-#define CONCERN_LIMIT(words) ((words)->lexicon->is_older ? -24 : -12)
+#define CONCERN_LIMIT (-12)
 /* Fewer points are enough if the note would also be referred as a first concern. */
 #define REFERRED_LIMIT (-24)
-#define INCIDENT_LIMIT(words) ((words)->lexicon->is_older ? 20 : 8)
+#define INCIDENT_LIMIT 8
 #define FIELD_LIMIT 20
 #define ONE_CHILD_LIMIT (-40)
 #define MAX_TOPIC_WORDS 2
-#define EMERGENCY_LIMIT(words) ((words)->lexicon->is_older ? -60 : -70)
+#define EMERGENCY_LIMIT (-70)
 /* Sudden illness can be an emergency without sounding like harm. It needs this many points. */
 #define DANGER_ALONE_LIMIT (-30)
 /* Danger that a first concern would show needs this many points to be possible, and to be stated.
@@ -105,8 +105,7 @@ static gboolean
 may_be_new (const SafeguardWords *words, const SafeguardTriage *triage, int harm)
 {
   if (!triage->is_phrase)
-    return harm
-           > (triage->level >= SAFEGUARD_LEADS_TO_SIGN ? REFERRED_LIMIT : CONCERN_LIMIT (words));
+    return harm > (triage->level >= SAFEGUARD_LEADS_TO_SIGN ? REFERRED_LIMIT : CONCERN_LIMIT);
   if (triage->level < SAFEGUARD_LEADS_TO_SIGN)
     return harm > PHRASE_LIMIT;
 
@@ -138,7 +137,7 @@ get_field_limit (const SafeguardWords *words, const SafeguardTriage *triage)
   return safeguard_found_get_highest (words->found) >= SAFEGUARD_LEADS_TO_SIGN
                  && mentions_someone (words)
              ? ONE_CHILD_LIMIT
-             : CONCERN_LIMIT (words);
+             : CONCERN_LIMIT;
 }
 
 SafeguardNoteNews
@@ -153,7 +152,7 @@ safeguard_words_find_news (const SafeguardWords *words,
   Scores scores = score_note (words);
   gboolean is_new = is_field ? scores.harm > get_field_limit (words, triage)
                              : may_be_new (words, triage, scores.harm);
-  int danger_limit = is_new && !is_field ? EMERGENCY_LIMIT (words) : DANGER_ALONE_LIMIT;
+  int danger_limit = is_new && !is_field ? EMERGENCY_LIMIT : DANGER_ALONE_LIMIT;
   int possible_limit
       = safeguard_found_has_current_danger (words->found) ? PRESENT_TENSE_LIMIT : POSSIBLE_LIMIT;
   gboolean is_danger = triage->level == SAFEGUARD_LEADS_TO_DANGER;
@@ -162,14 +161,12 @@ safeguard_words_find_news (const SafeguardWords *words,
       && (traits->is_plain_danger ? (triage->is_phrase && !is_field) || scores.danger > STATED_LIMIT
                                   : scores.danger > CERTAIN_LIMIT))
     return SAFEGUARD_NEWS_EMERGENCY;
-  if (scores.danger > CERTAIN_ALONE_LIMIT && scores.harm > INCIDENT_LIMIT (words)
-      && !triage->is_phrase)
+  if (scores.danger > CERTAIN_ALONE_LIMIT && scores.harm > INCIDENT_LIMIT && !triage->is_phrase)
     return SAFEGUARD_NEWS_EMERGENCY;
-  if (is_danger ? words->lexicon->is_older || is_new || scores.danger > possible_limit
+  if (is_danger ? is_new || scores.danger > possible_limit
                 : scores.danger > danger_limit && !triage->is_phrase)
     return SAFEGUARD_NEWS_POSSIBLE_EMERGENCY;
-  if ((is_new
-       && (scores.harm > INCIDENT_LIMIT (words) || triage->level == SAFEGUARD_LEADS_TO_ENQUIRIES))
+  if ((is_new && (scores.harm > INCIDENT_LIMIT || triage->level == SAFEGUARD_LEADS_TO_ENQUIRIES))
       || (safeguard_found_states_death (words->found)
           && (!is_field || scores.harm > REFERRED_LIMIT)))
     return SAFEGUARD_NEWS_INCIDENT;

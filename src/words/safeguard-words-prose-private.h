@@ -36,9 +36,5 @@ SafeguardProse safeguard_words_read_incident_prose (const char *text,
                                                     gboolean *has_harm);
 /* Whether @text, which may describe danger, also describes harm that is not an emergency. */
 gboolean safeguard_words_describe_harm_too (const char *text);
-/* The latest Julian day that the normalised text @plain can refer to, or 0 if it has no date. The
- * older reader uses this too. */
-guint32
-safeguard_words_find_latest_date (const char *plain, const GDate *known, const GDate *written);
 /* Whether @text says that @fact applies now. */
 gboolean safeguard_words_state_fact (const char *text, const char *fact);

@@ -223,8 +223,9 @@ read_date (const GMatchInfo *match, const GDate *written)
   return g_date_get_julian (&date);
 }
 
-guint32
-safeguard_words_find_latest_date (const char *plain, const GDate *known, const GDate *written)
+/* The latest Julian day that the normalised text @plain can refer to, or 0 if it has no date. */
+static guint32
+find_latest_date (const char *plain, const GDate *known, const GDate *written)
 {
   SafeguardPattern *const dates[] = {&PATTERN_DATE, &PATTERN_DATE_IN_FIGURES, &PATTERN_YEAR};
   guint32 today = g_date_get_julian (written);
@@ -254,8 +255,7 @@ static When
 find_when (const char *sentence, const GDate *known, const GDate *written, When *context)
 {
   g_autofree char *plain = normalise (sentence);
-  guint32 date = safeguard_words_find_latest_date (plain, known, written),
-          incident = g_date_get_julian (known);
+  guint32 date = find_latest_date (plain, known, written), incident = g_date_get_julian (known);
 
   if (has (plain, &PATTERN_RESPONSE))
     date = MIN (date, incident);
@@ -358,6 +358,24 @@ has_harm_clause (const char *text, When when, SafeguardProseCheck check)
          || has_sentence (clauses, when, check, SAFEGUARD_PROSE_HARM);
 }
 
+/* Reads @sentences for present danger, without those that only recount what happened. In "He was
+ * unconscious and not breathing", the last clause has no tense of its own. */
+static SafeguardProse
+read_beyond_account (char **sentences)
+{
+  g_autoptr (GString) rest = g_string_new (NULL);
+
+  for (char **sentence = sentences; *sentence != NULL; sentence++)
+    if (!says (*sentence, &PATTERN_ACCOUNT) || says (*sentence, &PATTERN_PRESENT_TENSE)
+        || says (*sentence, &PATTERN_JUST_NOW) || says (*sentence, &PATTERN_FRESH_REPORT))
+      g_string_append_printf (rest, "%s.", *sentence);
+
+  return safeguard_words_read_prose (rest->str, SAFEGUARD_PROSE_FOR_PRESENT_DANGER)
+                 == SAFEGUARD_PROSE_ROUTINE
+             ? SAFEGUARD_PROSE_UNDER_REVIEW
+             : SAFEGUARD_PROSE_DANGER;
+}
+
 SafeguardProse
 safeguard_words_read_incident_prose (const char *text,
                                      SafeguardProseCheck check,
@@ -377,6 +395,8 @@ safeguard_words_read_incident_prose (const char *text,
   GString *parts[N_WHENS] = {earlier, unknown, other};
   When context = g_date_compare (written, known) <= 0 ? WHEN_EARLIER : WHEN_UNKNOWN;
 
+  if (worst == SAFEGUARD_PROSE_DANGER && check == SAFEGUARD_PROSE_FOR_PRESENT_DANGER)
+    worst = read_beyond_account (sentences);
   for (char **sentence = sentences; *sentence != NULL; sentence++)
     if (**sentence != '\0')
       g_string_append_printf (parts[find_when (*sentence, known, written, &context)], "%s;",

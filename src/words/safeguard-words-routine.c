@@ -116,7 +116,7 @@ safeguard_triage_limit_routine (SafeguardTriage *self, SafeguardWords *words, co
 
   if (stated >= SAFEGUARD_LEADS_TO_SIGN)
     return NULL;
-  if (!words->lexicon->is_older && stated == SAFEGUARD_LEADS_TO_NONE && self->level > stated
+  if (stated == SAFEGUARD_LEADS_TO_NONE && self->level > stated
       && self->level < SAFEGUARD_LEADS_TO_DANGER && is_routine_baby_note (text))
     {
       self->may_be_harm |= self->level >= SAFEGUARD_LEADS_TO_SIGN;

@@ -411,8 +411,7 @@ find_matches (SafeguardWords *self)
       = g_array_sized_new (FALSE, TRUE, sizeof (SafeguardLabelled), self->words->len + 1);
   for (guint i = 0; i < self->words->len; i++)
     label (self, i);
-  if (!self->lexicon->is_older)
-    safeguard_words_unlabel_witnesses (self);
+  safeguard_words_unlabel_witnesses (self);
   self->found = safeguard_words_find (self);
 }
 
@@ -423,8 +422,7 @@ safeguard_words_init (SafeguardWords *self,
                       gboolean keeps_age)
 {
   g_autoptr (GArray) places = g_array_new (FALSE, FALSE, sizeof (gsize));
-  g_autofree char *neutral
-      = lexicon->is_older ? g_strdup (text) : safeguard_words_make_neutral (text, keeps_age);
+  g_autofree char *neutral = safeguard_words_make_neutral (text, keeps_age);
   g_autofree char *plain = make_plain (neutral, places);
   gboolean inside = FALSE;
 

@@ -16,13 +16,13 @@
 static const struct
 {
   SafeguardLeadsTo level;
-  int limit, older_limit;
+  int limit;
   int frame_bonus; /* added if a frame states something that leads to the response */
 } responses[SAFEGUARD_N_RESPONSES] = {
-    [SAFEGUARD_COLUMN_HELP] = {SAFEGUARD_LEADS_TO_HELP, 14, 17, 12},
-    [SAFEGUARD_COLUMN_HARM] = {SAFEGUARD_LEADS_TO_SIGN, -10, -9, 3},
-    [SAFEGUARD_COLUMN_GRAVE] = {SAFEGUARD_LEADS_TO_ENQUIRIES, -11, -10, 10},
-    [SAFEGUARD_COLUMN_DANGER] = {SAFEGUARD_LEADS_TO_DANGER, -15, -14, 6},
+    [SAFEGUARD_COLUMN_HELP] = {SAFEGUARD_LEADS_TO_HELP, 14, 12},
+    [SAFEGUARD_COLUMN_HARM] = {SAFEGUARD_LEADS_TO_SIGN, -10, 3},
+    [SAFEGUARD_COLUMN_GRAVE] = {SAFEGUARD_LEADS_TO_ENQUIRIES, -11, 10},
+    [SAFEGUARD_COLUMN_DANGER] = {SAFEGUARD_LEADS_TO_DANGER, -15, 6},
 };
 
 /* Harm is less likely if the child does not even seem to need help. It loses this percentage of the
@@ -150,7 +150,7 @@ is_all_denied (const GArray *found)
 static guint
 measure_subject (const SafeguardWords *words)
 {
-  if (words->lexicon->is_older || words->words->len < 2)
+  if (words->words->len < 2)
     return 0;
 
   gboolean is_child = g_str_has_prefix (SAFEGUARD_WRITTEN (words, 0), SAFEGUARD_NEUTRAL_NAME)
@@ -183,8 +183,7 @@ score_span (const SafeguardWords *words, SafeguardSpan span)
 
   points.of[SAFEGUARD_COLUMN_HARM] -= shortfall * SHORTFALL_PERCENT / 100;
   for (guint i = 0; i < SAFEGUARD_N_RESPONSES; i++)
-    scores.of[i]
-        = points.of[i] - (words->lexicon->is_older ? responses[i].older_limit : responses[i].limit);
+    scores.of[i] = points.of[i] - responses[i].limit;
 
   return scores;
 }

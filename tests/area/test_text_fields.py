@@ -4,7 +4,6 @@ import json
 import pathlib
 import unittest
 
-import older_checks
 import safeguard
 from test_added_fields import open_with
 from test_case_notes import AREA, URGENT, open_case, with_news
@@ -31,14 +30,6 @@ def urgencies(record):
 
 def last_event(record):
     return json.loads(record.to_json())['events'][-1]
-
-
-def without_readings(record):
-    """The record as version 1.5 stored it."""
-    stored = json.loads(record.to_json())
-    for event in stored['events']:
-        event.pop('text-read', None)
-    return AREA.load(json.dumps(stored))
 
 
 class OneRule(unittest.TestCase):
@@ -248,29 +239,6 @@ class ReadOnce(unittest.TestCase):
         record = quiet_case()
         record.add('child-seen', {'reason': HARM, 'text-read': {'reason': 'routine'}})
         self.assertEqual(urgencies(record), ['today'])
-
-    def test_older_text_has_only_the_checks_that_it_had(self):
-        for text, expected in (HARM, []), (DANGER, ['now']):
-            record = quiet_case()
-            record.add('child-seen', reason=text)
-            self.assertEqual(urgencies(without_readings(record)), expected)
-
-    def test_an_upgrade_neither_ends_nor_adds_a_check(self):
-        expected = pathlib.Path(__file__).with_name('older-checks.txt').read_text(encoding='utf-8').split()
-        self.assertEqual(list(older_checks.list_checks(older_checks.read_texts())), expected)
-
-    def test_an_older_check_needs_the_answer_that_it_needed(self):
-        record = quiet_case()
-        record.add('child-seen', reason=DANGER)
-        record.add('immediate-danger-ended')
-        self.assertEqual((urgencies(record), urgencies(without_readings(record))), ([], ['now']))
-
-    def test_an_older_tick_covers_only_its_own_field(self):
-        record = AREA.create('partnership')
-        record.add('note', text=HARM)
-        second = record.add('note', text=OTHER_HARM)
-        record.add('step-done', step=checks(record)[0].id)
-        self.assertEqual([item.started_by for item in checks(without_readings(record))], [second])
 
 
 class Vendor(unittest.TestCase):

@@ -214,18 +214,6 @@ class Text(TableTest):
                 ended = renamed(make(kind, moves, 'child-seen' if kind == 'concern' else 'acknowledged'), ending)
                 self.assertNotEqual(ended.evaluate().summary.urgency, 'now')
 
-    def test_older_text_is_checked_in_the_same_fields_as_before(self):
-        self.check(lambda moves: warns_of_danger(without_readings(make(*moves[:-1], f'{moves[-1]}={DANGER}'))), {
-            True: [*(('dispute', f'{DISPUTE} {field}') for field in ('challenge', 'wanted', 'about', 'reason')),
-                   ('dispute', DISPUTE, 'responded response'), ('dispute', DISPUTE, 'escalated outcome'),
-                   ('incident', INCIDENT, 'information-received by=police summary'),
-                   ('incident', INCIDENT, 'partner-signed-off by=police comment'),
-                   ('incident', INCIDENT, 'improvements-considered what'),
-                   ('incident', INCIDENT, 'immediate-action-determined action'),
-                   ('concern', 'referral-details strengths'),
-                   ('meeting', 'opened body=executive', 'action-reviewed meeting=m1 action=A1 status=open progress')],
-            False: [('dispute', f'{DISPUTE} agency-name')]})
-
     def test_an_older_decision_can_recount_the_incident_without_a_date(self):
         self.check(lambda event: warns_of_danger(without_readings(make(
             'incident', INCIDENT, f'{event} reason=The_child_was_unconscious_and_not_breathing.', 'facts-gathered'))), {

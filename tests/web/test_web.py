@@ -44,10 +44,6 @@ class NodeTest(unittest.TestCase):
                 values = records_expected.run('node', records, WEB / module, '--texts')
                 self.assertEqual(records_expected.differences(values), [])
 
-    def test_an_upgrade_neither_ends_nor_adds_a_check(self):
-        found = subprocess.check_output(['node', HERE / 'older-checks.mjs', WEB / 'inline.mjs'], text=True)
-        self.assertEqual(found, (HERE.parent / 'area' / 'older-checks.txt').read_text(encoding='utf-8'))
-
     def test_encodings(self):
         subprocess.run(['node', HERE / 'encodings.mjs', WEB / 'index.mjs'], check=True)
 

@@ -21,10 +21,6 @@ void safeguard_text_danger_propose (const SafeguardContext *context,
 /* Whether @event describes danger, but all of it is past and may be the incident under review. It
  * still gets a check unless it has a date, or is a decision about the incident. */
 gboolean safeguard_text_danger_is_account (const SafeguardContext *context, SafeguardEvent *event);
-/* Only warns, about text with no stored reading in a record that has no event to rule out danger.
- */
-void safeguard_text_danger_add_notice (const SafeguardContext *context,
-                                       SafeguardSummaryParts *parts);
 /* Gives @note a check for danger, because it may describe an emergency. */
 void safeguard_text_danger_doubt_note (SafeguardResult *result, SafeguardEvent *note);
 /* Whether the set of @events is not empty, and each has an open check for danger. */

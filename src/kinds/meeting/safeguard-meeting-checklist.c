@@ -7,7 +7,6 @@
 #include "safeguard-meeting-summary-private.h"
 #include "safeguard-sitting-private.h"
 #include "safeguard-step-done-private.h"
-#include "safeguard-text-danger-private.h"
 #include "safeguard-vote-private.h"
 #include "safeguard-vote-steps-private.h"
 #include "safeguard-worded-item-private.h"
@@ -357,9 +356,6 @@ safeguard_meeting_propose (const SafeguardContext *context,
       = safeguard_meeting_events_find_day (events, context->at.day) < context->at.day;
   if (!add_schedule (plan, events))
     add_meeting (plan, events);
-  /* Actions have their own warning. */
-  safeguard_text_danger_add_notice (
-      &(SafeguardContext){.policy = context->policy, .history = context->history}, &plan->answer);
   safeguard_meeting_propose_decisions (plan, lead, done);
   if (!SAFEGUARD_IS_MEETING_RULING (lead))
     return;

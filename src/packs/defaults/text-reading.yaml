@@ -77,8 +77,3 @@ routine-terms: [accident and emergency, ambulance service, ambulance trust, emer
 
 # These events answer a check for danger.
 ends-danger: [immediate-risk-ended, risk-ended, immediate-danger-ended]
-
-# Before version 1.6, no reading was stored. These built-in fields were checked for danger.
-checked-before: [challenge, wanted, response, outcome, summary, comment, about, reason, what, action, strengths, progress]
-# In an incident, the reasons for these events needed no date.
-decisions-before: [criteria-met, criteria-not-met, notification-sent, local-review-decided, learning-review-decided, no-review-decided]

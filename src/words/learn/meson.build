@@ -23,7 +23,6 @@ points_script = files('points.py')
 words_learn = executable('words-learn',
   'learn.c',
   'news.c',
-  older_lexicon,
   custom_target('lexicon-of-notes',
     output: 'safeguard-lexicon-of-notes.c',
     command: [python, lexicon_script, lexicon_folder, '@OUTPUT@', learned_notes],

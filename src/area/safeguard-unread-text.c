@@ -1,0 +1,343 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-unread-text-private.h"
+
+#include <string.h>
+
+#include "safeguard-actions-private.h"
+#include "safeguard-document-write-private.h"
+#include "safeguard-erasure-private.h"
+#include "safeguard-event-fields-private.h"
+#include "safeguard-feed-log-private.h"
+#include "safeguard-ids-private.h"
+#include "safeguard-list-private.h"
+#include "safeguard-replaced-version-private.h"
+#include "safeguard-stored-fields-private.h"
+#include "safeguard-text-reading-private.h"
+#include "safeguard-unread-notes-private.h"
+
+/* On an entry, its copy. On the copy, an array of its fields that had no stored reading. */
+SAFEGUARD_DEFINE_QUARK (copy_quark, "safeguard-unread-text-copy")
+SAFEGUARD_DEFINE_QUARK (names_quark, "safeguard-unread-text-names")
+
+typedef enum
+{
+  READ_NEVER,
+  READ_PROSE,
+  /* A pack may have dropped the field, or changed its type. That must not hide danger or harm. */
+  READ_SEVERAL_WORDS,
+} When;
+
+/* What is known about one field of one type of event. The strings are borrowed from an entry. */
+typedef struct
+{
+  const char *type, *name;
+  gboolean names_action;
+  SafeguardFields *fields;     /* NULL if the type is unknown */
+  const SafeguardField *field; /* or NULL */
+  When when;
+} Place;
+
+typedef struct
+{
+  SafeguardAreaRecord *record;
+  const GPtrArray *entries;
+  SafeguardMoment at;
+
+  /* These are NULL until they are needed. */
+  SafeguardPolicy *policy;
+  GHashTable *places;        /* a set of Place */
+  GPtrArray *copies;         /* @entries, with the copies */
+  SafeguardHistory *history; /* of the first @n_applied of those */
+  guint n_applied;
+  GError *error;
+} Reader;
+
+/* --- finding the text */
+
+static guint
+hash_place (gconstpointer data)
+{
+  const Place *place = data;
+
+  return g_str_hash (place->type) ^ g_str_hash (place->name);
+}
+
+static gboolean
+is_same_place (gconstpointer a, gconstpointer b)
+{
+  const Place *one = a, *other = b;
+
+  return one->names_action == other->names_action && g_str_equal (one->type, other->type)
+         && g_str_equal (one->name, other->name);
+}
+
+static void
+free_place (gpointer data)
+{
+  Place *place = data;
+
+  g_clear_pointer (&place->fields, safeguard_fields_unref);
+  g_free (place);
+}
+
+static const char *
+get_type (const Place *place)
+{
+  return place->fields != NULL ? place->fields->type : place->type;
+}
+
+static When
+decide_when (const SafeguardKind *kind, const Place *place)
+{
+  static const char *const ours[] = {SAFEGUARD_FIELD_CORRECTS, SAFEGUARD_FIELD_REASON,
+                                     SAFEGUARD_FIELD_RECORDED_BY, SAFEGUARD_FIELD_ENTERED_AS, NULL};
+  const SafeguardField *field = place->field;
+  gboolean is_prose = field != NULL && safeguard_field_is_prose (field);
+  gboolean rejects_words
+      = field == NULL
+        || (field->type >= SAFEGUARD_FIELD_INTEGER && field->type <= SAFEGUARD_FIELD_BOOLEAN
+            && !field->is_open && !field->is_derived);
+
+  if ((!is_prose && !rejects_words) || g_str_has_prefix (place->name, "x-")
+      || g_strv_contains (ours, place->name)
+      || !safeguard_text_reading_covers (kind, get_type (place), place->name))
+    return READ_NEVER;
+
+  return is_prose ? READ_PROSE : READ_SEVERAL_WORDS;
+}
+
+/* Returns NULL if there is no policy. */
+static const Place *
+find_place (Reader *self, SafeguardEvent *event, const char *name)
+{
+  Place key = {safeguard_event_get_event_type (event), name, safeguard_event_names_action (event)};
+
+  if (self->policy == NULL)
+    self->policy = safeguard_area_record_find_policy (self->record, self->at.day, NULL);
+  /* A transferred record can be evaluated before its new area had any rules. */
+  if (self->policy == NULL)
+    self->policy = safeguard_area_record_find_policy (
+        self->record, safeguard_area_get_now (self->record->area).day, &self->error);
+  if (self->policy == NULL)
+    return NULL;
+  if (self->places == NULL)
+    self->places = g_hash_table_new_full (hash_place, is_same_place, free_place, NULL);
+
+  Place *place = g_hash_table_lookup (self->places, &key);
+
+  if (place != NULL)
+    return place;
+  place = g_memdup2 (&key, sizeof key);
+  place->fields
+      = safeguard_area_record_describe_stored (self->record, self->policy, self->at, event);
+  place->field = place->fields != NULL ? safeguard_fields_find (place->fields, name) : NULL;
+  place->when = decide_when (self->record->kind, place);
+  g_hash_table_add (self->places, place);
+
+  return place;
+}
+
+/* Most values are numbers, dates or answers, and need no table of fields. */
+static gboolean
+may_be_text (const SafeguardNode *value)
+{
+  return value->kind == SAFEGUARD_NODE_SCALAR && value->text[0] != '\0'
+         && !(g_ascii_isdigit (value->text[0]) && strpbrk (value->text, " \t\n") == NULL)
+         && !g_str_equal (value->text, "yes") && !g_str_equal (value->text, "no");
+}
+
+/* Returns the place of @value if it is text with no reading, and otherwise NULL. */
+static const Place *
+find_unread (Reader *self, SafeguardEvent *event, const SafeguardNode *value)
+{
+  const Place *place
+      = self->error == NULL && may_be_text (value) ? find_place (self, event, value->key) : NULL;
+
+  if (place == NULL || place->when == READ_NEVER
+      || safeguard_text_reading_peek_name (event, value->key) != NULL
+      || g_str_equal (value->text, SAFEGUARD_ERASED_TEXT))
+    return NULL;
+  if (place->when == READ_PROSE)
+    return safeguard_text_reading_is_reference (value) ? NULL : place;
+  /* The library read this entry when it knew the type, and left out only what is not prose. */
+  if (place->fields == NULL
+      && safeguard_event_peek_field (event, SAFEGUARD_FIELD_TEXT_READ) != NULL)
+    return NULL;
+  if (strchr (value->text, ' ') == NULL)
+    return NULL;
+
+  GPtrArray *choices = place->field != NULL ? place->field->choices : NULL;
+
+  return choices != NULL
+                 && g_ptr_array_find_with_equal_func (choices, value->text, g_str_equal, NULL)
+             ? NULL
+             : place;
+}
+
+static gboolean
+has_unread_text (Reader *self, SafeguardEvent *event)
+{
+  SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (event, NULL))
+    if (find_unread (self, event, value) != NULL)
+      return !safeguard_event_is_erasure (event)
+             && !safeguard_event_is_of_type (event, SAFEGUARD_EVENT_ROW_REJECTED);
+
+  return FALSE;
+}
+
+/* --- reading it */
+
+/* As in a real correction, text that has not changed keeps its reading. */
+static const char *
+read_value (Reader *self, SafeguardEvent *event, const Place *place, const SafeguardNode *value)
+{
+  const char *id = safeguard_event_peek_particular (event, SAFEGUARD_FIELD_CORRECTS);
+  SafeguardEvent *old = id != NULL ? safeguard_history_find (self->history, id) : NULL;
+  const char *kept
+      = old != NULL
+                && g_strcmp0 (value->text, safeguard_event_peek_particular (old, value->key)) == 0
+            ? safeguard_text_reading_peek_name (old, value->key)
+            : NULL;
+  const SafeguardContext context = {.policy = self->policy, .history = self->history};
+
+  return kept != NULL
+             ? kept
+             : safeguard_text_reading_make (self->record->kind, &context, get_type (place), value,
+                                            safeguard_event_peek_moment (event)->day);
+}
+
+typedef struct
+{
+  Reader *reader;
+  SafeguardEvent *event;
+  GPtrArray *names; /* of the fields that are read */
+} Copy;
+
+static void
+write_payload (gpointer data, SafeguardJson *json)
+{
+  const Copy *copy = data;
+  const SafeguardNode *payload = safeguard_event_peek_payload (copy->event, NULL);
+
+  safeguard_json_begin_object (json);
+  SAFEGUARD_NODE_FOREACH (value, payload)
+    if (!g_str_equal (value->key, SAFEGUARD_FIELD_TEXT_READ))
+      {
+        safeguard_json_set_name (json, value->key);
+        safeguard_field_write_value (value, json);
+      }
+  safeguard_json_set_name (json, SAFEGUARD_FIELD_TEXT_READ);
+  safeguard_json_begin_object (json);
+  SAFEGUARD_NODE_FOREACH (value, payload)
+    {
+      const Place *place = find_unread (copy->reader, copy->event, value);
+      const char *name = place != NULL ? read_value (copy->reader, copy->event, place, value)
+                                       : safeguard_text_reading_peek_name (copy->event, value->key);
+
+      if (place != NULL)
+        g_ptr_array_add (copy->names, g_strdup (value->key));
+      if (name != NULL)
+        safeguard_json_add_text (json, value->key, name);
+    }
+  safeguard_json_end_object (json);
+  safeguard_json_end_object (json);
+}
+
+/* Reads the entry at @position, as if it had been added after the earlier ones. (transfer full) */
+static SafeguardEvent *
+make_copy (Reader *self, guint position)
+{
+  SafeguardEvent *event = self->entries->pdata[position];
+
+  if (self->history == NULL)
+    {
+      if (!safeguard_unread_notes_check (self->record, self->policy, self->entries, &self->error))
+        return NULL;
+      self->history = safeguard_history_new ();
+    }
+  while (self->n_applied < position)
+    safeguard_history_apply (self->history, self->copies->pdata[self->n_applied++]);
+
+  g_autoptr (GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (SafeguardDocument) payload = safeguard_document_write_with_nulls (
+      "payload", write_payload, &(Copy){self, event, names}, &self->error);
+  SafeguardEventParts parts = {.type = safeguard_event_get_event_type (event),
+                               .when = *safeguard_event_peek_moment (event),
+                               .id = safeguard_event_get_id (event),
+                               .recorded = safeguard_event_get_recorded (event),
+                               .by = safeguard_event_get_by (event),
+                               .read = payload,
+                               .source = safeguard_event_peek_source (event)};
+  SafeguardEvent *copy = payload != NULL ? safeguard_event_make (&parts, &self->error) : NULL;
+
+  if (copy == NULL)
+    return NULL;
+  safeguard_event_set_row_flags (copy, safeguard_event_get_row_flags (event));
+  g_object_set_qdata_full (G_OBJECT (copy), names_quark (), g_steal_pointer (&names),
+                           (GDestroyNotify)g_ptr_array_unref);
+
+  return copy;
+}
+
+static void
+use_copy (Reader *self, guint position)
+{
+  GObject *entry = self->entries->pdata[position];
+
+  if (self->copies == NULL)
+    self->copies = g_ptr_array_copy ((GPtrArray *)self->entries, safeguard_list_copy_object, NULL);
+  if (g_object_get_qdata (entry, copy_quark ()) == NULL)
+    {
+      SafeguardEvent *copy = make_copy (self, position);
+
+      if (copy == NULL)
+        return;
+      /* Another record that shares the entry may have been quicker. */
+      if (!g_object_replace_qdata (entry, copy_quark (), NULL, copy, g_object_unref, NULL))
+        g_object_unref (copy);
+    }
+  self->copies->pdata[position] = g_object_ref (g_object_get_qdata (entry, copy_quark ()));
+  g_object_unref (entry);
+}
+
+gboolean
+safeguard_unread_text_read (SafeguardAreaRecord *record,
+                            GPtrArray **entries,
+                            SafeguardMoment at,
+                            GError **error)
+{
+  Reader self = {.record = record, .entries = *entries, .at = at};
+
+  for (guint i = 0; self.error == NULL && i < self.entries->len; i++)
+    if (has_unread_text (&self, self.entries->pdata[i]))
+      use_copy (&self, i);
+  g_clear_pointer (&self.history, safeguard_history_free);
+  g_clear_pointer (&self.places, g_hash_table_unref);
+  g_clear_object (&self.policy);
+  if (self.copies != NULL)
+    {
+      g_ptr_array_unref (*entries);
+      *entries = self.copies;
+    }
+  if (self.error != NULL)
+    g_propagate_error (error, self.error);
+
+  return self.error == NULL;
+}
+
+GHashTable *
+safeguard_unread_text_list (const GPtrArray *entries)
+{
+  GHashTable *texts = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < entries->len; i++)
+    {
+      const GPtrArray *names = g_object_get_qdata (entries->pdata[i], names_quark ());
+
+      for (guint j = 0; names != NULL && j < names->len; j++)
+        g_hash_table_add (
+            texts, (gpointer)safeguard_event_peek_particular (entries->pdata[i], names->pdata[j]));
+    }
+
+  return texts;
+}
