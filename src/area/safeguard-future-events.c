@@ -331,6 +331,26 @@ counts_as_past (const Search *self, SafeguardEvent *event)
   return !is_future (self, event) || (self->evaluation.is_now && had_happened (event));
 }
 
+/* Whether any answer's date was still to come when a later event was entered. */
+static gboolean
+has_early_answer (const Search *self)
+{
+  gint64 first_later = G_MAXINT64;
+
+  for (guint i = self->versions->len; i-- > 0;)
+    {
+      SafeguardEvent *event = self->versions->pdata[i];
+      gint64 recorded = safeguard_event_peek_recorded (event);
+
+      if (is_answer (event) && get_start (event) > first_later)
+        return TRUE;
+      if (recorded != G_MININT64)
+        first_later = MIN (first_later, recorded);
+    }
+
+  return FALSE;
+}
+
 /* An answer whose date was still to come when a later report was entered cannot be about that
  * report, even after its date has passed. */
 static void
@@ -445,7 +465,8 @@ safeguard_future_events_evaluate (SafeguardEvaluation evaluation,
 
   if (evaluation.record->kind->is_about_child)
     {
-      order_early_answers (&self);
+      if (has_early_answer (&self))
+        order_early_answers (&self);
       count_early_reports (&self);
       count_early_danger (&self);
     }

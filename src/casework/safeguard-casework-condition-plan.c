@@ -114,6 +114,16 @@ keep (Plan *self, GArray *tests)
   return kept;
 }
 
+static const SafeguardWordTest *
+plan_needs (Plan *self, const SafeguardWordSet *needs)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (needs->bits); i++)
+    if (needs->bits[i] != 0)
+      g_array_append_vals (self->words, &(SafeguardWordTest){needs->bits[i], 0, i}, 1);
+
+  return keep (self, self->words);
+}
+
 void
 safeguard_casework_rules_plan_tests (SafeguardCaseworkRules *self)
 {
@@ -141,5 +151,7 @@ safeguard_casework_rules_plan_tests (SafeguardCaseworkRules *self)
         }
       list->word_tests = same != NULL ? same->word_tests : keep (&plan, words);
       list->part_tests = same != NULL ? same->part_tests : keep (&plan, parts);
+      if (list->needs != NULL)
+        list->need_tests = plan_needs (&plan, list->needs);
     }
 }

@@ -109,12 +109,11 @@ find_checked (const SafeguardCasework *self, const SafeguardCaseQueue *queue)
   for (guint n = 1; !found->is_drifting && n < MAX_COMPARED && (link = link->next) != NULL; n++)
     {
       SafeguardCaseTask *task = link->data;
-      const SafeguardWhenValue *own = find_limit (self, task);
+      const SafeguardWhenValue *own = can_drift (self, task) ? find_limit (self, task) : NULL;
       SafeguardDayNumber day
           = get_text (own) != get_text (limit) ? count_limit (self, task, own, 0) : 0;
 
-      if (day != 0 && (limit == NULL || day < count_limit (self, found, limit, 0))
-          && can_drift (self, task))
+      if (day != 0 && (limit == NULL || day < count_limit (self, found, limit, 0)))
         {
           found = task;
           limit = own;

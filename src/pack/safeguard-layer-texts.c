@@ -31,3 +31,16 @@ safeguard_layers_collect_texts (const SafeguardLayers *self,
 
   return texts;
 }
+
+const char *
+safeguard_layers_name_event (const SafeguardLayers *self, const char *type)
+{
+  gconstpointer names = safeguard_layers_keep (self, SAFEGUARD_KEPT_EVENT_NAMES, NULL, NULL);
+
+  if (names == NULL)
+    names = safeguard_layers_keep (self, SAFEGUARD_KEPT_EVENT_NAMES,
+                                   safeguard_layers_collect_texts (self, "event-names", NULL),
+                                   (GDestroyNotify)g_hash_table_unref);
+
+  return g_hash_table_lookup ((GHashTable *)names, type);
+}

@@ -86,6 +86,7 @@ typedef enum
   SAFEGUARD_KEPT_STEP_CHANGES,
   SAFEGUARD_KEPT_REVIEW_STEPS,
   SAFEGUARD_KEPT_FACT_CITATIONS,
+  SAFEGUARD_KEPT_EVENT_NAMES,
   SAFEGUARD_KEPT_N,
 } SafeguardKept;
 
@@ -148,6 +149,8 @@ void safeguard_layers_replace_pack (SafeguardLayers *self, guint layer, Safeguar
 GHashTable *safeguard_layers_collect_texts (const SafeguardLayers *self,
                                             const char *section,
                                             SafeguardIssueLog *log);
+/* The packs' name for a type of event, from `event-names`, or NULL. */
+const char *safeguard_layers_name_event (const SafeguardLayers *self, const char *type);
 /* Writes a JSON member: which layer was signed with which key; nothing if none was. */
 void safeguard_layers_write_signatures (const SafeguardLayers *self, SafeguardJson *builder);
 /* Takes @ended, the packs that are used although they have expired. */

@@ -273,9 +273,8 @@ safeguard_limit_screen_add_act (const SafeguardLimitScreen *self, SafeguardClock
 char *
 safeguard_limit_screen_name_event (const SafeguardLimitScreen *self, const char *event)
 {
-  g_autoptr (GHashTable) names = safeguard_layers_collect_texts (self->layers, "event-names", NULL);
   const char *step = self->name_event != NULL ? self->name_event (event) : NULL;
-  const char *name = step != NULL ? step : g_hash_table_lookup (names, event);
+  const char *name = step != NULL ? step : safeguard_layers_name_event (self->layers, event);
 
   return name != NULL ? g_strdup (name) : g_strdelimit (g_strdup (event), "-", ' ');
 }

@@ -10,3 +10,5 @@
 gboolean safeguard_result_is_late_entry (SafeguardResult *result, SafeguardEvent *event);
 /* The same, but also true if @event does not say when it was recorded. */
 gboolean safeguard_result_is_old_entry (SafeguardResult *result, SafeguardEvent *event);
+/* The same for an event's @first version. */
+gboolean safeguard_entry_is_old (SafeguardEntry first);

@@ -44,10 +44,9 @@ add_one (SafeguardNotes *notes,
                                 : said == SAFEGUARD_MENTION_DENIED ? SAFEGUARD_SAID_DENIED
                                                                    : SAFEGUARD_SAID_DOUBTED,
                         .words = (char *)words};
-  g_autoptr (GPtrArray) taken = g_ptr_array_new ();
+  const GPtrArray taken = {(gpointer[]){&one}, 1};
 
-  g_ptr_array_add (taken, &one);
-  safeguard_notes_add (notes, vocabulary, taken, &no_traits);
+  safeguard_notes_add (notes, vocabulary, &taken, &no_traits);
 }
 
 /* Adds what a note says apart from its suggestions. */
@@ -58,9 +57,9 @@ add_hints (SafeguardNotes *notes,
            const char *words)
 {
   gboolean is_understood = notes->is_understood || from->is_understood;
-  g_autoptr (GPtrArray) nothing = g_ptr_array_new ();
+  const GPtrArray nothing = {NULL, 0};
 
-  safeguard_notes_add (notes, vocabulary, nothing, &from->traits);
+  safeguard_notes_add (notes, vocabulary, &nothing, &from->traits);
   add_one (notes, vocabulary,
            (SafeguardMeaning){
                .name = from->hint_name, .leads_to = from->hint, .is_abuse = from->hints_at_abuse},
