@@ -142,8 +142,6 @@ get_day (const SafeguardCaseDuty *duty, Column column, SafeguardDayNumber first)
  * "days-late" is in calendar days. "working-days", "team", "worker" and "days-late" are -1 if not
  * known.
  *
- * "team", "worker", "days-late" and "began" were added in version 1.2.
- *
  * Returns: (transfer full): the values in native byte order, or %NULL with
  *   %SAFEGUARD_ERROR_UNKNOWN_COLUMN
  *
@@ -187,7 +185,7 @@ safeguard_caseload_get_column (SafeguardCaseload *self, const char *name, GError
 /**
  * safeguard_caseload_get_categories:
  * @self: a caseload
- * @name: "child", "duty" or "state", or (since 1.2) "team" or "worker"
+ * @name: "child", "duty", "state", "team" or "worker"
  * @error: return location for an error
  *
  * Gets the labels for a column from [method@Caseload.get_column]. Each value in the column is an
