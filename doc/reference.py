@@ -239,6 +239,9 @@ def list_choices(field: Any) -> list[str]:
 def describe_field(name: str, field: Any) -> Row:
     choices = list_choices(field)
     values = codes(choices) if len(choices) <= MAX_CHOICES else codes(choices[:3]) + ' and others'
+    # These choices change with the record, and a new record may have none.
+    if field.get('x-from-record') or (name == 'step' and not choices):
+        values = 'an id in the record'
     values = values or field.get('format') or field.get('items', field)['type']
     return (f'`{name}`', 'list: ' * ('items' in field) + values,
             '<br>'.join(field[key] for key in ('title', 'description') if key in field))
