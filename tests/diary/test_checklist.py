@@ -128,6 +128,45 @@ class Calendar(unittest.TestCase):
         self.assertFalse(any(after.values()))
 
 
+class Actions(unittest.TestCase):
+    KINDS = {'concern': ['referral-received'], 'meeting': [], 'dispute': ['raised'], 'partnership': [],
+             'incident': ['authority-aware', 'notification-sent', 'local-review-decided', 'rapid-review-sent']}
+
+    def each_record(self):
+        """Yields a record, the entry that agreed action A1, and that action's UID."""
+        for kind, types in self.KINDS.items():
+            record = AREA.create(kind, 'r-1')
+            for name in types:
+                record.add(name, at='2026-12-14')
+            agreed = record.add('action-agreed', at='2026-12-15', action='A1', what='Write', due='2027-05-05')
+            yield record, agreed, find_uid(record, '20270505')
+
+    def test_a_lost_date_is_cancelled_after_many_other_actions(self):
+        for fields in None, {'action': 'B1'}, {'action': 'a1'}, {'due': ''}:
+            for record, agreed, uid in self.each_record():
+                if fields is None:
+                    record.retract(agreed, 'Wrong record')
+                else:
+                    record.correct(agreed, 'Wrong date', due='2027-05-06')
+                    record.correct(agreed, 'Mistyped', fields)
+                for n in range(60):
+                    other = record.add('action-agreed', at='2026-12-16', action=f'C{n}', what='Ask', due='2027-06-01')
+                    record.correct(other, 'Wrong date', due='2027-06-02')
+                events = calendar(record)
+                self.assertIsNone(events[uid])
+                self.assertEqual(list(events.values()).count('20270602'), 60)
+
+    def test_a_moved_date_keeps_its_event_until_the_action_ends(self):
+        for ending in 'action-completed', 'action-dropped':
+            for record, agreed, uid in self.each_record():
+                record.correct(agreed, 'Wrong date', due='2027-05-06')
+                self.assertEqual(calendar(record)[uid], '20270506')
+                record.add('action-changed', at='2026-12-16', action='A1', due='2027-05-07')
+                self.assertEqual(calendar(record)[uid], '20270507')
+                record.add(ending, at='2026-12-17', action='A1', reason='Agreed')
+                self.assertIsNone(calendar(record)[uid])
+
+
 class Alarms(unittest.TestCase):
     def test_harm_during_an_assessment_is_an_alarm(self):
         record = concern('referral-received', 'referral-decided')
