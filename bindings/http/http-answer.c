@@ -144,15 +144,6 @@ take_answer (char *text, HttpReply *reply)
   g_autofree char *code = http_json_dup_string (http_json_get (error, "code"));
   g_autofree char *message = http_json_dup_string (http_json_get (error, "message"));
   g_autofree char *field = find_field (error);
-
-  if (g_strcmp0 (code, "stopped") == 0)
-    {
-      http_reject (reply, 503, code,
-                   "The list was not finished in time, and was not checked for danger. Send fewer "
-                   "records at a time.");
-      return NULL;
-    }
-
   GString *json = begin_problem (reply, g_strcmp0 (code, "too-large") == 0 ? 413 : 422,
                                  http_json_get (answer, "danger"));
 
@@ -171,7 +162,7 @@ http_ask (gint64 door, const char *request, HttpReply *reply)
 
 /* Each record is a separate attachment, so that a damaged one cannot spoil the request. */
 static GBytes *
-ask_about_records (const HttpCall *call, HttpJson records, HttpWatch watch, HttpReply *reply)
+ask_about_records (const HttpCall *call, HttpJson records, HttpReply *reply)
 {
   g_autoptr (GString) data = g_string_sized_new (records.length);
   g_autoptr (GArray) sizes = g_array_new (FALSE, FALSE, sizeof (int64_t));
@@ -194,7 +185,7 @@ ask_about_records (const HttpCall *call, HttpJson records, HttpWatch watch, Http
 
   return take_answer (safeguard_plain_answer_files (call->door, call->request, data->str,
                                                     (const void *)sizes->data, (int32_t)sizes->len,
-                                                    watch.must_stop, watch.data),
+                                                    NULL, NULL),
                       reply);
 }
 
@@ -371,12 +362,7 @@ make_request (const HttpCall *call, const HttpRoute *route, HttpJson *records, H
 }
 
 void
-http_answer (gint64 door,
-             const HttpRoute *route,
-             const char *body,
-             gsize length,
-             HttpWatch watch,
-             HttpReply *reply)
+http_answer (gint64 door, const HttpRoute *route, const char *body, gsize length, HttpReply *reply)
 {
   HttpCall call = {.door = door, .body = http_json_parse (body, length)};
 
@@ -402,9 +388,8 @@ http_answer (gint64 door,
   if ((call.request = request) == NULL)
     return;
 
-  g_autoptr (GBytes) answer = records.start != NULL
-                                  ? ask_about_records (&call, records, watch, reply)
-                                  : http_ask (door, request, reply);
+  g_autoptr (GBytes) answer = records.start != NULL ? ask_about_records (&call, records, reply)
+                                                    : http_ask (door, request, reply);
 
   if (answer == NULL)
     return;

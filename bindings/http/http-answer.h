@@ -49,20 +49,10 @@ extern const HttpRoute http_routes[];
 extern const char *const http_checklist_columns[], *const http_due_columns[];
 extern const char http_openapi[], http_swagger[];
 
-/* Asked between the records of a list. Any answer but 0 stops the work. */
-typedef struct
-{
-  int (*must_stop) (int64_t done, int64_t all, void *data);
-  void *data;
-} HttpWatch;
-
-/* Fills an empty @reply. @body has a NUL after its @length bytes. @watch may be empty. */
-void http_answer (gint64 door,
-                  const HttpRoute *route,
-                  const char *body,
-                  gsize length,
-                  HttpWatch watch,
-                  HttpReply *reply);
+/* Fills an empty @reply. @body has a NUL after its @length bytes. The thread's current GCancellable
+ * stops the work, and the reply must then not be used. */
+void
+http_answer (gint64 door, const HttpRoute *route, const char *body, gsize length, HttpReply *reply);
 /* Returns the library's answer, which has a NUL after it. For an error, it fills @reply and returns
  * NULL. */
 GBytes *http_ask (gint64 door, const char *request, HttpReply *reply);

@@ -43,7 +43,7 @@ static const GOptionEntry entries[] = {
     {"idle-seconds", 0, 0, G_OPTION_ARG_INT, &settings.idle_seconds,
      "Close a silent connection after this time (default: 15)", "N"},
     {"batch-seconds", 0, 0, G_OPTION_ARG_INT, &settings.batch_seconds,
-     "Stop a list of records after this time (default: 100)", "N"},
+     "Stop a request after this time (default: 100)", "N"},
     {"version", 0, 0, G_OPTION_ARG_NONE, &shows_version, "Show the version", NULL},
     {NULL},
 };

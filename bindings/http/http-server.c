@@ -4,7 +4,7 @@
  * A few threads serve all the connections and answer small requests themselves, which keeps the
  * processor's caches warm. Anything that could be slow goes to a worker, so that it blocks nobody.
  * Lists and very long records have workers of their own, so that other requests never wait for
- * them.
+ * them. The main thread replies to any request that runs out of time, and cancels its work.
  */
 /* For POLLRDHUP. Without it, glibc also resets a handler after one signal, and a second would end
  * the program. */
@@ -47,8 +47,9 @@
 typedef struct
 {
   const HttpSettings *settings;
-  GMutex lock; /* for @connections and their deadlines */
+  GMutex lock; /* for @connections and their deadlines, and for @pending and their bodies */
   GHashTable *connections;
+  GHashTable *pending; /* the requests that wait for a worker. Whoever removes one replies to it */
   GThreadPool *workers, *batch_workers; /* their number limits memory */
   int n_requests;                       /* atomic */
 } Server;
@@ -60,11 +61,13 @@ typedef struct
   gboolean is_spare;
 } Connection;
 
+/* Its connection has one reference, and the workers may have another. */
 typedef struct
 {
   const HttpRoute *route; /* NULL if it is unknown */
   struct MHD_Connection *link;
-  GString *body;
+  GString *body;             /* NULL once a worker has taken it */
+  GCancellable *cancellable; /* NULL unless it is given to the workers */
   gsize n_discarded;
   gint64 started, stop_at;
   MHD_socket socket;
@@ -269,7 +272,7 @@ check_headers (const HttpSettings *settings,
   else if (get_length (link) > (guint64)settings->max_body)
     reject_size (settings, reply);
   else if (!is_post)
-    http_answer (settings->door, request->route, "", 0, (HttpWatch){0}, reply);
+    http_answer (settings->door, request->route, "", 0, reply);
 }
 
 /* --- requests */
@@ -407,29 +410,120 @@ has_hung_up (MHD_socket socket)
 #endif
 }
 
-static int
-must_stop (int64_t done, int64_t all, void *data)
+static void
+clear_request (gpointer request)
 {
-  const Request *request = data;
-
-  return g_get_monotonic_time () > request->stop_at || has_hung_up (request->socket);
+  g_clear_object (&((Request *)request)->cancellable);
 }
 
 static void
-answer (const Server *self, Request *request)
+release_request (Request *request)
 {
-  http_answer (self->settings->door, request->route, request->body->str, request->body->len,
-               (HttpWatch){must_stop, request}, &request->reply);
+  g_atomic_rc_box_release_full (request, clear_request);
 }
 
-/* libmicrohttpd then calls on_request() again, which sends the reply. */
+static gboolean
+is_late (const Request *request)
+{
+  return g_get_monotonic_time () > request->stop_at;
+}
+
+static void
+reject_stopped (Request *request)
+{
+  http_reject (&request->reply, 503, "stopped",
+               "The request was not finished in time, and was not checked for danger. Try again, "
+               "or send less at a time. If a child is in danger, call 999.");
+}
+
+/* Replies at once, whether the request is still in the queue or a worker has begun it. */
+static void
+stop_requests (Server *self)
+{
+  g_autoptr (GPtrArray) stopped = g_ptr_array_new ();
+  GHashTableIter iter;
+  gpointer key;
+
+  g_mutex_lock (&self->lock);
+  g_hash_table_iter_init (&iter, self->pending);
+  while (g_hash_table_iter_next (&iter, &key, NULL))
+    if (is_late (key) || has_hung_up (((Request *)key)->socket))
+      {
+        g_ptr_array_add (stopped, key);
+        g_hash_table_iter_remove (&iter);
+      }
+  g_mutex_unlock (&self->lock);
+  for (guint i = 0; i < stopped->len; i++)
+    {
+      Request *request = stopped->pdata[i];
+
+      g_cancellable_cancel (request->cancellable);
+      reject_stopped (request);
+      MHD_resume_connection (request->link);
+    }
+}
+
+/* Returns NULL if the request has been stopped. (transfer full) */
+static GString *
+take_body (Server *self, Request *request)
+{
+  g_mutex_lock (&self->lock);
+  GString *body
+      = g_hash_table_contains (self->pending, request) ? g_steal_pointer (&request->body) : NULL;
+  g_mutex_unlock (&self->lock);
+
+  return body;
+}
+
+/* Takes @reply. libmicrohttpd then calls on_request() again, which sends it. */
+static void
+finish_request (Server *self, Request *request, HttpReply *reply)
+{
+  g_mutex_lock (&self->lock);
+  gboolean is_awaited = g_hash_table_remove (self->pending, request);
+  g_mutex_unlock (&self->lock);
+
+  if (!is_awaited)
+    {
+      http_reply_clear (reply);
+      return;
+    }
+  request->reply = *reply;
+  MHD_resume_connection (request->link);
+}
+
 static void
 answer_in_worker (gpointer data, gpointer server)
 {
+  Server *self = server;
   Request *request = data;
+  g_autoptr (GString) body = take_body (self, request);
 
-  answer (server, request);
-  MHD_resume_connection (request->link);
+  if (body != NULL)
+    {
+      HttpReply reply;
+
+      g_cancellable_push_current (request->cancellable);
+      http_answer (self->settings->door, request->route, body->str, body->len, &reply);
+      g_cancellable_pop_current (request->cancellable);
+      finish_request (self, request, &reply);
+    }
+  release_request (request);
+}
+
+static void
+give_to_workers (Server *self, GThreadPool *workers, struct MHD_Connection *link, Request *request)
+{
+  request->link = link;
+  request->socket = get_connection (link)->socket;
+  request->cancellable = g_cancellable_new ();
+  g_atomic_rc_box_acquire (request);
+  MHD_suspend_connection (link);
+  g_mutex_lock (&self->lock);
+  g_hash_table_add (self->pending, request);
+  g_mutex_unlock (&self->lock);
+  /* The pool's threads have all started, so this cannot fail. */
+  g_thread_pool_push (workers, request, NULL);
 }
 
 static enum MHD_Result
@@ -446,7 +540,7 @@ on_request (void *server,
   Request *request = *context;
 
   if (request == NULL)
-    return begin_request (self, link, path, method, *context = g_new0 (Request, 1));
+    return begin_request (self, link, path, method, *context = g_atomic_rc_box_new0 (Request));
   if (*size > 0)
     return read_body (self->settings, request, data, size);
   if (request->reply.body == NULL)
@@ -454,17 +548,17 @@ on_request (void *server,
       GThreadPool *workers = choose_workers (self, request);
 
       set_deadline (self, get_connection (link), FALSE);
-      request->socket = get_connection (link)->socket;
       request->stop_at = request->started + G_TIME_SPAN_SECOND * self->settings->batch_seconds;
-      if (workers != NULL)
+      if (workers == NULL)
+        http_answer (self->settings->door, request->route, request->body->str, request->body->len,
+                     &request->reply);
+      else if (is_late (request))
+        reject_stopped (request);
+      else
         {
-          request->link = link;
-          MHD_suspend_connection (link);
-          /* The pool's threads have all started, so this cannot fail. */
-          g_thread_pool_push (workers, request, NULL);
+          give_to_workers (self, workers, link, request);
           return MHD_YES;
         }
-      answer (self, request);
     }
 
   return send_reply (self, link, request);
@@ -478,7 +572,7 @@ on_completed (void *server,
               enum MHD_RequestTerminationCode code)
 {
   Server *self = server;
-  g_autofree Request *request = g_steal_pointer (context);
+  Request *request = g_steal_pointer (context);
 
   if (request == NULL)
     return;
@@ -492,8 +586,11 @@ on_completed (void *server,
 
   fputs (line, stderr);
   fflush (stderr);
-  g_string_free (request->body, TRUE);
+  /* A request that was stopped may stay in the workers' queue for some time. */
+  if (request->body != NULL)
+    g_string_free (request->body, TRUE);
   http_reply_clear (&request->reply);
+  release_request (request);
   set_deadline (self, get_connection (link), TRUE);
   g_atomic_int_add (&self->n_requests, -1);
 }
@@ -560,7 +657,8 @@ gboolean
 http_serve (const HttpSettings *settings, GError **error)
 {
   g_autoptr (GHashTable) connections = g_hash_table_new_full (NULL, NULL, g_free, NULL);
-  Server self = {.settings = settings, .connections = connections};
+  g_autoptr (GHashTable) pending = g_hash_table_new (NULL, NULL);
+  Server self = {.settings = settings, .connections = connections, .pending = pending};
 
   self.workers
       = g_thread_pool_new (answer_in_worker, &self, 2 * (int)g_get_num_processors (), TRUE, error);
@@ -600,6 +698,7 @@ http_serve (const HttpSettings *settings, GError **error)
       g_mutex_lock (&self.lock);
       g_hash_table_foreach (connections, close_if_late, NULL);
       g_mutex_unlock (&self.lock);
+      stop_requests (&self);
     }
   g_thread_pool_free (self.workers, FALSE, TRUE);
   g_thread_pool_free (self.batch_workers, FALSE, TRUE);

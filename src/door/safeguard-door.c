@@ -14,6 +14,7 @@
 #include "safeguard-newest-private.h"
 #include "safeguard-policy-show-private.h"
 #include "safeguard-request-defaults-private.h"
+#include "safeguard-stop-private.h"
 #include "safeguard-stored-input-private.h"
 #include "safeguard-answer-summary-private.h"
 
@@ -398,11 +399,19 @@ static void
 write_answer (gpointer item, SafeguardJson *answer)
 {
   Asking *self = item;
+  GCancellable *outer = safeguard_stop_begin (g_cancellable_get_current ());
 
   self->good = answer_verb (&self->read, answer, &self->error)
                && (self->aside->tables == NULL
                    || safeguard_request_list_stored_tables (&self->read, self->aside->tables,
                                                             &self->error));
+  /* Stopped work may have given a wrong answer, or a wrong error. */
+  if (!safeguard_stop_check (NULL))
+    {
+      g_clear_error (&self->error);
+      self->good = safeguard_stop_check (&self->error);
+    }
+  safeguard_stop_end (outer);
   if (self->good)
     end_answer (answer, &self->read, self->catalogue);
 }
@@ -559,6 +568,9 @@ safeguard_door_answer_in_a_line (SafeguardDoor *self,
  * Answers a request. What can be asked and what is answered is in the manual of
  * the JSON door; the answer to a request that cannot be answered is
  * `{"error": {...}}`, with a stable code, the place and the remedy.
+ *
+ * If the thread's current [class@Gio.Cancellable] is cancelled, the work stops
+ * and the error's code is `stopped`.
  *
  * Returns: (transfer full): the answer, as JSON text
  *

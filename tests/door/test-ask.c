@@ -485,6 +485,37 @@ test_progress (void)
 
 /* This also shows that a census is not read whole before the work begins. */
 static void
+test_stopping_one_record (void)
+{
+  const char *request
+      = REQUEST ("\"verb\": \"record-evaluate\", \"policy\": \"leeds\", \"now\": \"2026-12-22\", "
+                 "\"with-next-change\": true, \"input\": {\"safeguard-record\": 1, "
+                 "\"kind\": \"concern\", \"id\": \"c-1\", \"area\": \"leeds\", \"events\": []}");
+  g_autoptr (GCancellable) cancellable = g_cancellable_new ();
+  g_autoptr (GError) error = NULL;
+  g_autoptr (SafeguardArea) area = safeguard_area_open ("leeds", &error);
+  g_autoptr (SafeguardAreaRecord) record = safeguard_area_create (area, "concern", NULL, &error);
+
+  g_cancellable_cancel (cancellable);
+  g_cancellable_push_current (cancellable);
+
+  g_autoptr (JsonObject) stopped = parse (safeguard_door_answer (door, request));
+  /* A direct call is not a request, so it is never stopped. */
+  g_autoptr (SafeguardResult) result = safeguard_area_record_evaluate (record, NULL, NULL, &error);
+
+  g_cancellable_pop_current (cancellable);
+
+  g_autoptr (JsonObject) answered = parse (safeguard_door_answer (door, request));
+
+  g_assert_cmpstr (
+      json_object_get_string_member (json_object_get_object_member (stopped, "error"), "code"), ==,
+      "stopped");
+  g_assert_no_error (error);
+  g_assert_nonnull (result);
+  g_assert_true (json_object_has_member (answered, "summary"));
+}
+
+static void
 test_cancelling (void)
 {
   g_autoptr (GBytes) census = make_census ();
@@ -657,6 +688,7 @@ main (int argc, char **argv)
   g_test_add_func ("/door/ask/table", test_table);
   g_test_add_func ("/door/ask/streams", test_streams);
   g_test_add_func ("/door/ask/progress", test_progress);
+  g_test_add_func ("/door/ask/stopping-one-record", test_stopping_one_record);
   g_test_add_func ("/door/ask/cancelling", test_cancelling);
   g_test_add_func ("/door/ask/async", test_async);
   g_test_add_func ("/door/ask/year-and-caseload-async", test_year_and_caseload_async);

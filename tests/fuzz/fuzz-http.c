@@ -24,7 +24,7 @@ LLVMFuzzerTestOneInput (const uint8_t *data, size_t size)
 
       if (route->request == NULL)
         continue;
-      http_answer (door, route, body, size, (HttpWatch){0}, &reply);
+      http_answer (door, route, body, size, &reply);
       g_assert_true (reply.status == 200 || reply.status / 100 == 4);
       g_assert_nonnull (reply.body);
       if (g_str_has_suffix (reply.type, "json" HTTP_CHARSET))

@@ -24,6 +24,13 @@ TEXT = json.dumps(BODY).encode()
 RECORD = {'safeguard-record': 1, 'kind': 'concern', 'id': 'c-1', 'area': 'leeds', 'events': []}
 HEAD = b'POST /v1/records/create HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n'
 TOKEN = '0123456789abcdef' * 2
+LONG_RECORD = {**RECORD, 'events': [{'type': 'child-seen', 'at': '2026-12-01'}] * 1001}
+
+
+def make_slow_list():
+    """A calendar evaluates a record again for each entry that is out of order."""
+    events = [{'type': 'referral-received', 'at': f'2026-{11 - n // 28:02}-{28 - n % 28:02}'} for n in range(50)]
+    return {'now': NOW, 'icalendar': True, 'records': [{**RECORD, 'id': f'c-{n}', 'events': events} for n in range(400)]}
 
 
 def receive(link):
@@ -121,6 +128,31 @@ class GuardsTest(unittest.TestCase):
             self.assertEqual(select.select([link.sock for link in links], [], [], 0)[0], [])
         self.assertIn('/v1/due 503', server.log)
         self.assertNotIn('/v1/due 200', server.log)
+
+    def test_every_request_obeys_the_time_limit_while_it_waits(self):
+        with Server('--batch-seconds=1') as server, contextlib.ExitStack() as stack:
+            bodies = [('/v1/due', make_slow_list())] * 5 + [('/v1/due/rows', {'records': [RECORD]}),
+                                                            ('/v1/records/evaluate', {'record': LONG_RECORD})]
+            links = [stack.enter_context(contextlib.closing(server.connect())) for _ in bodies]
+            for link, (path, body) in zip(links, bodies):
+                link.request('POST', path, json.dumps(body), {'Content-Type': 'application/json'})
+            for link in links[:5]:
+                self.check(read_reply(link.getresponse()), 503, 'stopped')
+            # Each may get a worker just before its own time is up.
+            self.assertLessEqual({link.getresponse().status for link in links[5:]}, {200, 503})
+
+    def test_one_record_stops_when_its_client_goes(self):
+        with Server() as server, contextlib.ExitStack() as stack:
+            for path, body in [('/v1/due', make_slow_list())] * 4 + [('/v1/records/evaluate', {'record': LONG_RECORD})]:
+                link = stack.enter_context(contextlib.closing(server.connect()))
+                link.request('POST', path, json.dumps(body), {'Content-Type': 'application/json'})
+                time.sleep(0.3)
+            link.close()
+            time.sleep(1)
+            stack.close()
+            self.assertEqual(server.ask('/v1/due', {'records': [RECORD]}).status, 200)
+        self.assertIn('/v1/records/evaluate 503', server.log)
+        self.assertEqual(server.log.count('/v1/due 200'), 1)
 
     def test_long_records_delay_no_new_report(self):
         cycle = [{'type': 'facts', 'neglect': 'yes'}, {'type': 'referral-received'}, {'type': 'case-closed'}]
