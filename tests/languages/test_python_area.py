@@ -166,6 +166,46 @@ class AreaTest(unittest.TestCase):
                           for token in (record, added['kept'])], [1, 6])
         self.rejected('unknown-entry', 'kept', ask, 'record-evaluate', kept=tokens[0])
 
+    def test_records_are_kept_only_while_the_caller_comes_back_to_them(self):
+        door, keys = safeguard.Door(), {'policy': 'leeds', 'now': NOW, 'compact': True}
+
+        def keep(number):
+            return door.ask('record-open', kind='concern', id=f'c-{number}', keep=True, **keys)['kept']
+
+        def add(token):
+            try:
+                return door.ask('record-add', kept=token, type='contact-received', **keys)['kept']
+            except safeguard.Error as error:
+                self.assertEqual((error.code, error.path), ('unknown-entry', 'kept'))
+                return None
+
+        tokens = [keep(number) for number in range(300)]
+        tokens = [add(token) or keep(number) for number, token in enumerate(tokens)]
+        for _ in range(3):
+            tokens = [add(token) for token in tokens]
+            self.assertNotIn(None, tokens)
+        unused = [keep(number) for number in range(300, 1000)]
+        self.assertEqual({add(token) for token in tokens + unused[:-64]}, {None})
+        self.assertIsNotNone(add(unused[-1]))
+
+    def test_an_erasure_drops_an_older_copy_that_is_still_in_use(self):
+        door, keys = safeguard.Door(), {'policy': 'leeds', 'now': NOW, 'compact': True}
+        record = AREA.create('concern', 'c-1')
+        note = record.add('note', text='Seen at school.')
+        stored = json.loads(record.to_json())
+
+        def keep_others(count):
+            for _ in range(count):
+                door.ask('record-open', kind='concern', keep=True, **keys)
+
+        token = door.ask('record-open', input=stored, keep=True, **keys)['kept']
+        for count in 60, 100:
+            keep_others(count)
+            self.assertEqual(door.ask('record-open', kept=token, **keys)['revision'], 1)
+        keep_others(100)
+        door.ask('record-add', input=stored, type='erased', corrects=note, reason='Wrong child', **keys)
+        self.rejected('unknown-entry', 'kept', door.ask, 'record-open', kept=token, **keys)
+
     def test_a_rejected_list_of_events_leaves_a_kept_record_as_it_was(self):
         door, keys, event = safeguard.Door(), {'policy': 'leeds', 'now': NOW}, {'type': 'contact-received'}
         keys['kept'] = door.ask('record-open', kind='concern', keep=True, **keys)['kept']
