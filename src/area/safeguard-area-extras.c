@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "safeguard-document-write-private.h"
+#include "safeguard-encoding-private.h"
 #include "safeguard-event-draft-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-record-overlays-private.h"
@@ -97,7 +98,8 @@ safeguard_area_record_set_extra (SafeguardAreaRecord *self,
   g_return_val_if_fail (SAFEGUARD_IS_AREA_RECORD (self) && name != NULL, FALSE);
   g_return_val_if_fail (error == NULL || *error == NULL, FALSE);
 
-  if (!check_name (name, error))
+  if (!check_name (name, error)
+      || (value != NULL && !safeguard_encoding_check ("value", value, strlen (value), error)))
     return FALSE;
 
   g_autofree char *text = g_strdup_printf ("[%s]", value != NULL ? value : "null");

@@ -25,17 +25,9 @@ G_STATIC_ASSERT (MAX_BYTES >= SAFEGUARD_FUND_MAX_BYTES);
 static GBytes *
 decode (const char *path, GBytes *bytes, GError **error)
 {
-  gsize length;
-  const char *text = g_bytes_get_data (bytes, &length);
-  g_autofree char *name = g_filename_display_name (path), *converted = NULL;
+  g_autofree char *name = g_filename_display_name (path);
 
-  if (length == 0)
-    return g_bytes_new_static ("", 0);
-  if (!safeguard_encoding_decode (name, &text, &length, &converted, error))
-    return NULL;
-
-  return converted != NULL ? g_bytes_new_take (g_steal_pointer (&converted), length)
-                           : g_bytes_ref (bytes);
+  return safeguard_encoding_decode_bytes (name, bytes, error);
 }
 
 GBytes *
@@ -47,7 +39,8 @@ safeguard_area_file_read (const char *path, GBytes **salvaged, GError **error)
   /* A crash can leave NULs in a file, and the text around them may still report danger. */
   if (bytes != NULL && text == NULL)
     {
-      char *rest = safeguard_salvage_text (bytes);
+      char *rest
+          = safeguard_encoding_salvage (g_bytes_get_data (bytes, NULL), g_bytes_get_size (bytes));
 
       *salvaged = g_bytes_new_take (rest, strlen (rest));
     }

@@ -2,22 +2,30 @@
 #pragma once
 
 #include "safeguard-error-private.h"
+#include "safeguard-to-utf8-private.h"
 
-/* Converts a file's bytes to UTF-8. It accepts UTF-8, UTF-16 with or without a byte order mark, and
- * Windows-1252 if nothing else fits. *@text and *@length are updated, and any byte order mark is
- * kept. The caller frees *@decoded, which is set only after a conversion. Fails with NOT_UTF8 or
- * CONTAINS_NUL, and the position. (transfer full) */
+/* Converts a file's bytes with safeguard_encoding_to_utf8(). *@text and *@length are updated, and
+ * any byte order mark is kept. The caller frees *@decoded, which is set only after a conversion.
+ * Fails with CONTAINS_NUL, or NOT_UTF8 for damaged UTF-16, and the position. */
 gboolean safeguard_encoding_decode (
     const char *name, const char **text, gsize *length, char **decoded, GError **error);
+/* The same, without the byte order mark. If a NUL follows @bytes, one follows the result.
+ * (transfer full) */
+GBytes *safeguard_encoding_decode_bytes (const char *name, GBytes *bytes, GError **error);
 
-/* Detects "UTF-16LE" or "UTF-16BE" from the first bytes. Returns NULL for any other encoding. */
-const char *safeguard_encoding_of_start (const char *bytes, gsize n_bytes);
+/* The same for readers that must not fail, because a lost character is better than a lost row or
+ * missed danger. It removes NULs, which reports use as padding. @declared may be NULL.
+ * (transfer full) */
+GBytes *safeguard_encoding_salvage_bytes (GBytes *bytes, const char *declared);
+/* The same, as a string. (transfer full) */
+char *safeguard_encoding_salvage (const char *bytes, gsize length);
 
-/* The length of any UTF-8 byte order mark: 3 or 0. */
-gsize safeguard_encoding_measure_mark (const char *text, gsize length);
+/* Checks a caller's string, which must already be UTF-8. Fails with NOT_UTF8 and the position. */
+gboolean
+safeguard_encoding_check (const char *name, const char *text, gsize length, GError **error);
+
+/* The length of the text, without any incomplete UTF-8 character at its end. */
+gsize safeguard_encoding_without_cut_character (const char *text, gsize length);
 
 /* The line and column of a byte, both from 1. The text before it must be UTF-8. */
 void safeguard_encoding_place (const char *text, gsize offset, SafeguardPlace *place);
-
-/* The character of a byte in Windows-1252. The five that it does not have are U+FFFD. */
-gunichar safeguard_encoding_windows_1252 (guint8 byte);

@@ -23,7 +23,3 @@ GBytes *safeguard_file_peek_ends (const char *path, gsize size);
 int safeguard_descriptor_open (const char *path, GError **error);
 /* Reads up to @most bytes from the current position. Returns NULL with FILE_UNREADABLE. */
 GBytes *safeguard_descriptor_read (const char *path, int file, gsize most, GError **error);
-
-/* Converts damaged text to UTF-8, without its NULs. That also makes UTF-16 readable.
- * (transfer full) */
-char *safeguard_salvage_text (GBytes *bytes);

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "safeguard-drive-private.h"
+#include "safeguard-encoding-private.h"
 #include "safeguard-file-private.h"
 #include "safeguard-file-wait-private.h"
 #include "safeguard-issue-remedy-private.h"
@@ -126,23 +127,10 @@ safeguard_descriptor_read (const char *path, int file, gsize most, GError **erro
   return g_bytes_new_take (g_steal_pointer (&data), length);
 }
 
-char *
-safeguard_salvage_text (GBytes *bytes)
+static char *
+salvage (GBytes *bytes)
 {
-  gsize size, length = 0;
-  const char *data = g_bytes_get_data (bytes, &size);
-  char *text = g_malloc (size + 1);
-  const char *wrong = text;
-
-  for (gsize i = 0; i < size; i++)
-    if (data[i] != '\0')
-      text[length++] = data[i];
-  text[length] = '\0';
-  /* Most such bytes in a note are apostrophes in Windows-1252. */
-  while (!g_utf8_validate (wrong, -1, &wrong))
-    text[wrong - text] = '\'';
-
-  return text;
+  return safeguard_encoding_salvage (g_bytes_get_data (bytes, NULL), g_bytes_get_size (bytes));
 }
 
 /* Returns "" if that part of the file cannot be read. (transfer full) */
@@ -153,7 +141,7 @@ salvage_part (const char *path, int file, gint64 from, gsize size)
                                 ? safeguard_descriptor_read (path, file, size, NULL)
                                 : NULL;
 
-  return part != NULL ? safeguard_salvage_text (part) : g_strdup ("");
+  return part != NULL ? salvage (part) : g_strdup ("");
 }
 
 /* @read is NULL, or as much of a pipe as was read. */
@@ -166,9 +154,9 @@ read_ends (const char *path, int file, GBytes *read)
   g_autoptr (GBytes) last
       = read != NULL ? g_bytes_new_from_bytes (read, size - n_last, n_last) : NULL;
   g_autofree char *start
-      = read != NULL ? safeguard_salvage_text (first) : salvage_part (path, file, 0, START_BYTES);
+      = read != NULL ? salvage (first) : salvage_part (path, file, 0, START_BYTES);
   g_autofree char *end = read != NULL
-                             ? safeguard_salvage_text (last)
+                             ? salvage (last)
                              : salvage_part (path, file, get_size (file) - END_BYTES, END_BYTES);
   /* Half a sentence could mean something else. */
   const char *entry = strchr (end, '{');

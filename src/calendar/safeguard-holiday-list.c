@@ -347,13 +347,10 @@ read_workbook (const char *source, GBytes *bytes, GError **error)
              : NULL;
 }
 
-/* Repairs text with a mixed encoding. A calendar file may fold a line inside a character, so that
- * fold is moved after it. (transfer full) */
-static char *
-repair_encoding (const char *bytes, gsize length)
+/* A calendar file may fold a line inside a character, so that fold is moved after it. */
+static void
+move_folds (char *text, gsize length)
 {
-  g_autofree char *text = g_strndup (bytes, length);
-
   for (gsize i = 1; i < length; i++)
     {
       gsize end = i + (text[i] == '\r' ? 1 : 0);
@@ -366,8 +363,6 @@ repair_encoding (const char *bytes, gsize length)
       memmove (text + i + 1, text + i, end + 2 - i);
       text[i] = next;
     }
-
-  return safeguard_extract_mend (text, length);
 }
 
 /* The result ends in a NUL, unlike the file's bytes. (transfer full) */
@@ -375,22 +370,20 @@ static char *
 decode (const char *source, const char *bytes, gsize length, GError **error)
 {
   g_autofree char *decoded = NULL;
-  g_autoptr (GError) failure = NULL;
-  const char *text = bytes;
-  gsize n = length;
+  g_autoptr (GString) copy = g_string_new_len (bytes, (gssize)length);
+  const char *text = copy->str;
 
   if (safeguard_extract_is_encrypted (bytes, length))
     {
       safeguard_extract_refuse_encrypted (source, error);
       return NULL;
     }
-  if (safeguard_encoding_decode (source, &text, &n, &decoded, &failure))
-    return g_strndup (text, n);
-  if (memchr (bytes, '\0', length) == NULL && safeguard_encoding_of_start (bytes, length) == NULL)
-    return repair_encoding (bytes, length);
-  g_propagate_error (error, g_steal_pointer (&failure));
+  if (g_ascii_strncasecmp (skip_blank (text), "BEGIN:", strlen ("BEGIN:")) == 0)
+    move_folds (copy->str, length);
 
-  return NULL;
+  return safeguard_encoding_decode (source, &text, &length, &decoded, error)
+             ? g_strndup (text, length)
+             : NULL;
 }
 
 SafeguardHolidayList *

@@ -8,6 +8,7 @@
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-request-private.h"
+#include "safeguard-to-utf8-private.h"
 
 /* Reads a line without its ending. An oversized line is cut, and the parser then rejects it.
  * Returns FALSE at the end of input. */
@@ -30,7 +31,11 @@ answer_line (SafeguardDoor *door, const GString *line)
   const SafeguardAside nothing = {0};
 
   if (strlen (line->str) == line->len)
-    return safeguard_door_answer_in_a_line (door, line->str, &nothing);
+    {
+      g_autoptr (GString) text = safeguard_encoding_to_utf8 (line->str, line->len, NULL, NULL);
+
+      return safeguard_door_answer_in_a_line (door, (text != NULL ? text : line)->str, &nothing);
+    }
 
   g_autoptr (GError) error = NULL;
 

@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "safeguard-encoding-private.h"
 #include "safeguard-held-file-private.h"
 #include "safeguard-node-private.h"
 
@@ -67,18 +68,15 @@ safeguard_cli_year_save_answer (const char *path,
   g_autoptr (GBytes) before
       = file != NULL ? safeguard_held_file_read (file, SAFEGUARD_DOCUMENT_MAX_BYTES, NULL, error)
                      : NULL;
-  gsize length = 0;
+  g_autofree char *name = g_filename_display_name (path);
+  g_autoptr (GBytes) decoded
+      = before != NULL ? safeguard_encoding_decode_bytes (name, before, error) : NULL;
 
-  if (before == NULL)
+  if (decoded == NULL)
     return FALSE;
 
-  const char *data = g_bytes_get_data (before, &length);
-
-  if (length > 0 && !g_utf8_validate_len (data, length, NULL))
-    return safeguard_output_fail (path, "it is not saved as UTF-8",
-                                  "Save it as UTF-8, and run the command again.", error);
-
-  GString *text = g_string_new_len (data, (gssize)length);
+  GString *text
+      = g_string_new_len (g_bytes_get_data (decoded, NULL), (gssize)g_bytes_get_size (decoded));
 
   if (replaced != NULL)
     remove_answers (text, replaced);

@@ -5,6 +5,7 @@
 
 #include "safeguard-area-file-private.h"
 #include "safeguard-area-record-private.h"
+#include "safeguard-encoding-private.h"
 #include "safeguard-event-error-private.h"
 #include "safeguard-record-text-private.h"
 #include "safeguard-request-private.h"
@@ -18,6 +19,7 @@ open_area (SafeguardDoor *door, const SafeguardSaving *saving, GError **error)
       = saving->now != NULL ? safeguard_parse_time (saving->now, error) : NULL;
 
   if ((saving->now != NULL && now == NULL)
+      || !safeguard_encoding_check ("record", saving->record, strlen (saving->record), error)
       || !safeguard_record_text_open (&text, saving->record, error))
     return NULL;
 

@@ -56,14 +56,12 @@ write_note (gpointer note, SafeguardJson *record)
 SafeguardDocument *
 safeguard_request_read_note (const SafeguardBeside *beside)
 {
-  gsize length;
-  const char *text = g_bytes_get_data (beside->bytes, &length);
-  g_autofree char *decoded = NULL;
+  g_autoptr (GBytes) decoded = safeguard_encoding_decode_bytes (beside->name, beside->bytes, NULL);
+  gsize length = 0;
+  const char *text = decoded != NULL ? g_bytes_get_data (decoded, &length) : "";
 
   /* A single word is not a note. */
-  if (text == NULL || g_strstr_len (text, (gssize)length, " ") == NULL
-      || safeguard_json_is_likely (text, length)
-      || !safeguard_encoding_decode (beside->name, &text, &length, &decoded, NULL))
+  if (memchr (text, ' ', length) == NULL || safeguard_json_is_likely (text, length))
     return NULL;
 
   g_autofree char *note = g_strndup (text, length);

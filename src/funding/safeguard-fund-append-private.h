@@ -3,9 +3,9 @@
 
 #include "safeguard-node-private.h"
 
-/* Appends @events, a NULL-terminated list of JSON strings, to a saved fund. It keeps the encoding
- * and layout, and drops an incomplete last line. Returns NULL with an error if the text is not
- * JSON. (transfer full) */
+/* Appends @events, a NULL-terminated list of JSON strings, to a saved fund. It keeps the layout,
+ * and the encoding unless the text needs UTF-8. It drops an incomplete last line. Returns NULL with
+ * an error if the text is not JSON. (transfer full) */
 GBytes *safeguard_fund_append_to_text (const char *name,
                                        GBytes *text,
                                        const char *const *events,

@@ -134,13 +134,28 @@ add_events (const char *text, const Slot *slot, const char *end, const char *con
   return whole;
 }
 
+/* Returns NULL if @text would not be read back the same from @encoding. (transfer full) */
+static GBytes *
+encode (const GString *text, const char *encoding)
+{
+  gsize length;
+  g_autofree char *bytes
+      = g_convert (text->str, (gssize)text->len, encoding, "UTF-8", NULL, &length, NULL);
+  g_autoptr (GString) again
+      = bytes != NULL ? safeguard_encoding_to_utf8 (bytes, length, NULL, NULL) : NULL;
+
+  return again != NULL && g_string_equal (again, text)
+             ? g_bytes_new_take (g_steal_pointer (&bytes), length)
+             : NULL;
+}
+
 GBytes *
 safeguard_fund_append_to_text (const char *name,
                                GBytes *text,
                                const char *const *events,
                                GError **error)
 {
-  gsize length, n_bytes;
+  gsize length;
   const char *bytes = g_bytes_get_data (text, &length);
   const char *encoding = safeguard_encoding_of_start (bytes, length);
   g_autofree char *converted = NULL;
@@ -148,7 +163,6 @@ safeguard_fund_append_to_text (const char *name,
   const SafeguardPlace place = {name, 0, 0, NULL};
   g_autoptr (SafeguardIssue) issue = NULL;
   Slot slot;
-  char *back;
 
   bytes = bytes != NULL ? bytes : "";
   length = safeguard_fund_text_without_cut_letter (bytes, length);
@@ -174,19 +188,9 @@ safeguard_fund_append_to_text (const char *name,
       return NULL;
     }
   whole = add_events (bytes, &slot, bytes + length, events);
-  if (converted == NULL)
-    return g_string_free_to_bytes (g_steal_pointer (&whole));
 
-  back = g_convert (whole->str, (gssize)whole->len, encoding != NULL ? encoding : "WINDOWS-1252",
-                    "UTF-8", NULL, &n_bytes, NULL);
-  if (back == NULL)
-    {
-      issue = safeguard_issue_new_advised (
-          SAFEGUARD_ERROR_MALFORMED_TEXT, &place,
-          "an event contains characters that cannot be saved in the file's encoding",
-          "Save the fund's file as UTF-8 and try again.");
-      safeguard_error_set_issue (error, issue);
-    }
+  GBytes *encoded
+      = converted != NULL ? encode (whole, encoding != NULL ? encoding : "WINDOWS-1252") : NULL;
 
-  return back != NULL ? g_bytes_new_take (back, n_bytes) : NULL;
+  return encoded != NULL ? encoded : g_string_free_to_bytes (g_steal_pointer (&whole));
 }

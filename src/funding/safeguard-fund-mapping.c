@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "safeguard-encoding-private.h"
 #include "safeguard-request-keys-private.h"
 
 /* The format of mappings that this library reads; an older one stays readable for ever. */
@@ -434,7 +435,9 @@ safeguard_fund_mapping_new (const char *text, GError **error)
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
   g_autoptr (SafeguardDocument) document
-      = safeguard_document_read_settings ("mapping", text, strlen (text), error);
+      = safeguard_encoding_check ("mapping", text, strlen (text), error)
+            ? safeguard_document_read_settings ("mapping", text, strlen (text), error)
+            : NULL;
 
   return document != NULL ? safeguard_fund_mapping_compile (
              document, safeguard_document_get_root (document), error)

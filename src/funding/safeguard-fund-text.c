@@ -36,14 +36,9 @@ struct _SafeguardFundText
 gsize
 safeguard_fund_text_without_cut_letter (const char *text, gsize length)
 {
-  if (safeguard_encoding_of_start (text, length) != NULL)
-    return length - length % 2;
-  for (gsize i = 1; i <= MIN (3, length); i++)
-    if (((guint8)text[length - i] & 0xc0) != 0x80)
-      return g_utf8_get_char_validated (text + length - i, (gssize)i) == (gunichar)-2 ? length - i
-                                                                                      : length;
-
-  return length;
+  return safeguard_encoding_of_start (text, length) != NULL
+             ? length - length % 2
+             : safeguard_encoding_without_cut_character (text, length);
 }
 
 static gboolean

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-funding-private.h"
 
+#include "safeguard-encoding-private.h"
 #include "safeguard-list-private.h"
-#include "safeguard-extract-private.h"
 
 #include <string.h>
 
@@ -150,7 +150,7 @@ safeguard_shares_add_rule (SafeguardShares *self, const SafeguardShareRule *rule
 {
   SafeguardShareRule own = *rule;
 
-  own.who = safeguard_extract_mend (rule->who, strlen (rule->who));
+  own.who = safeguard_encoding_salvage (rule->who, strlen (rule->who));
   g_array_append_val (self->rules, own);
 }
 

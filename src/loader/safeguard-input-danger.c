@@ -10,6 +10,7 @@
 #include "safeguard-catalogue-private.h"
 #include "safeguard-document-json-private.h"
 #include "safeguard-document-private.h"
+#include "safeguard-encoding-private.h"
 #include "safeguard-error-danger-private.h"
 #include "safeguard-loader-private.h"
 #include "safeguard-reading-switch-private.h"
@@ -172,7 +173,7 @@ safeguard_danger_search_file (const SafeguardDangerSearch *self, const Safeguard
 gboolean
 safeguard_danger_search_too_large (const SafeguardDangerSearch *self, const SafeguardBeside *file)
 {
-  g_autoptr (GBytes) decoded = safeguard_record_file_decode (file->name, file->bytes, NULL);
+  g_autoptr (GBytes) decoded = safeguard_encoding_decode_bytes (file->name, file->bytes, NULL);
   SafeguardSlice text = safeguard_slice_from_bytes (decoded != NULL ? decoded : file->bytes);
 
   return safeguard_danger_read_too_large (get_words (self), file->name, text.start, text.length,

@@ -158,8 +158,12 @@ safeguard_document_make_request (SafeguardDocument *document)
 SafeguardDocument *
 safeguard_document_read_request (const char *text, GError **error)
 {
-  return safeguard_document_make_request (
-      safeguard_document_read ("request", text, strlen (text), error));
+  gsize length = strlen (text);
+
+  return check_size ("request", length, error)
+                 && safeguard_encoding_check ("request", text, length, error)
+             ? safeguard_document_make_request (read_decoded ("request", text, length, error))
+             : NULL;
 }
 
 SafeguardDocument *

@@ -374,7 +374,7 @@ string_describes_danger (const SafeguardVocabulary *words,
   if (memchr (scraps->place, ' ', (gsize)(at - scraps->place)) == NULL)
     return FALSE;
 
-  g_autofree char *string = g_utf8_make_valid (scraps->place, at - scraps->place);
+  g_autofree char *string = safeguard_encoding_salvage (scraps->place, (gsize)(at - scraps->place));
 
   safeguard_unparsed_unescape (string);
 
@@ -482,7 +482,7 @@ read_text (const SafeguardVocabulary *words,
   const char *whole = text;
   gsize whole_length = length;
 
-  /* Text in an unknown encoding is searched as it is. */
+  /* Damaged text is searched as it is. */
   if (!safeguard_encoding_decode (name, &whole, &whole_length, &decoded, NULL))
     {
       whole = text;

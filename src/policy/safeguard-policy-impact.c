@@ -4,8 +4,8 @@
 #include "safeguard-compare-private.h"
 #include "safeguard-count-table-private.h"
 #include "safeguard-disclosure-private.h"
+#include "safeguard-encoding-private.h"
 #include "safeguard-json-private.h"
-#include "safeguard-extract-private.h"
 
 /**
  * SafeguardPolicyImpact:
@@ -121,7 +121,7 @@ safeguard_policy_impact_add_comparison (SafeguardPolicyImpact *self,
 
   SAFEGUARD_HOLD (&self->lock);
   const char *move = safeguard_policy_comparison_get_move (comparison);
-  g_autofree char *name = safeguard_extract_mend (group, strlen (group));
+  g_autofree char *name = safeguard_encoding_salvage (group, strlen (group));
   GHashTable *counts = g_tree_lookup (self->groups, name);
 
   g_clear_pointer (&self->table, safeguard_count_table_free);

@@ -83,10 +83,7 @@ gboolean safeguard_extract_is_encrypted (const char *text, gsize length);
 /* Sets the error for such a workbook. */
 void safeguard_extract_refuse_encrypted (const char *name, GError **error);
 
-/* Converts an extract to UTF-8, except for stray Windows-1252 bytes. It copies only if necessary.
- * Returns NULL with NOT_UTF8 for a workbook. (transfer full) */
+/* As safeguard_encoding_salvage_bytes(), but returns NULL with NOT_UTF8 for a workbook.
+ * (transfer full) */
 GBytes *
 safeguard_extract_decode (const char *name, GBytes *bytes, const char *encoding, GError **error);
-/* Removes the NULs that reports use as padding. Invalid UTF-8 is read as Windows-1252, because a
- * wrong accent is better than a lost row. (transfer full) */
-char *safeguard_extract_mend (const char *text, gsize length);

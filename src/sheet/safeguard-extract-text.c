@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Decodes a file. Evidence in the file takes priority over a stated encoding. */
+/* Gets a table's text, and rejects a file that is not text. */
 #include "safeguard-extract-private.h"
 
 #include "safeguard-encoding-private.h"
 
-#include <errno.h>
 #include <string.h>
 
 /* Signatures of files that are not text, whatever their names. */
@@ -72,93 +71,10 @@ is_text (const char *name, const char *text, gsize length, GError **error)
   return FALSE;
 }
 
-/* An invalid byte or pair becomes U+FFFD. */
-static GBytes *
-convert (const char *text, gsize length, const char *encoding)
-{
-  GIConv converter = g_iconv_open ("UTF-8", encoding);
-  gsize unit = g_str_has_prefix (encoding, "UTF-16") ? 2 : 1;
-  GString *out = g_string_sized_new (length + 16);
-  char buffer[4096];
-
-  g_assert (converter != (GIConv)-1);
-  while (length > 0)
-    {
-      char *from = (char *)text, *to = buffer;
-      gsize rest = length, room = sizeof buffer;
-      gsize done = g_iconv (converter, &from, &rest, &to, &room);
-
-      g_string_append_len (out, buffer, to - buffer);
-      text = from;
-      length = rest;
-      if (done != (gsize)-1 || errno == E2BIG)
-        continue;
-      g_string_append (out, "\357\277\275");
-      text += MIN (unit, length);
-      length -= MIN (unit, length);
-    }
-  g_iconv_close (converter);
-
-  return g_string_free_to_bytes (out);
-}
-
-/* With no known encoding, uses UTF-8, or Windows-1252 if nothing else fits. A mixture is left for
- * decoding one character at a time. */
-static GBytes *
-decode_plain (const char *name, GBytes *bytes)
-{
-  gsize length;
-  const char *data = g_bytes_get_data (bytes, &length), *read = data != NULL ? data : "";
-  gsize n = length;
-  g_autofree char *decoded = NULL;
-
-  if (!safeguard_encoding_decode (name, &read, &n, &decoded, NULL))
-    return g_bytes_ref (bytes);
-
-  return decoded != NULL ? g_bytes_new_take (g_steal_pointer (&decoded), n) : g_bytes_ref (bytes);
-}
-
 GBytes *
 safeguard_extract_decode (const char *name, GBytes *bytes, const char *encoding, GError **error)
 {
-  gsize length;
-  const char *data = g_bytes_get_data (bytes, &length), *text = data != NULL ? data : "";
-  const char *shown = safeguard_encoding_of_start (text, length);
-  gsize mark = safeguard_encoding_measure_mark (text, length);
-
-  if (!is_text (name, text, length, error))
-    return NULL;
-  if (mark > 0)
-    return g_bytes_new_from_bytes (bytes, mark, length - mark);
-  if (shown == NULL && strcmp (encoding, "UTF-8") == 0)
-    return decode_plain (name, bytes);
-  /* In practice, non-ASCII text in Windows-1252 is never valid UTF-8. */
-  if (shown == NULL && g_utf8_validate (text, (gssize)length, NULL))
-    return g_bytes_ref (bytes);
-  if (shown != NULL && ((guint8)*text == 0xff || (guint8)*text == 0xfe))
-    {
-      text += 2;
-      length -= 2;
-    }
-
-  return convert (text, length, shown != NULL ? shown : encoding);
-}
-
-char *
-safeguard_extract_mend (const char *text, gsize length)
-{
-  GString *out = g_string_sized_new (length + 8);
-
-  for (const char *end = text + length, *bad; text < end; text = bad + 1)
-    {
-      gboolean good = g_utf8_validate (text, end - text, &bad);
-
-      g_string_append_len (out, text, bad - text);
-      if (good)
-        break;
-      if (*bad != '\0')
-        g_string_append_unichar (out, safeguard_encoding_windows_1252 ((guint8)*bad));
-    }
-
-  return g_string_free (out, FALSE);
+  return is_text (name, g_bytes_get_data (bytes, NULL), g_bytes_get_size (bytes), error)
+             ? safeguard_encoding_salvage_bytes (bytes, encoding)
+             : NULL;
 }

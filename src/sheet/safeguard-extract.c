@@ -49,16 +49,9 @@ typedef struct
 static const char *
 keep_text (Reading *reading, const char *text, gsize length)
 {
-  GStringChunk *texts = reading->extract->texts;
-  g_autofree char *mended = NULL;
-
-  if (reading->extract->delimiter == OF_SHEET)
-    return text;
-  if (g_utf8_validate (text, (gssize)length, NULL))
-    return g_string_chunk_insert_len (texts, text, (gssize)length);
-  mended = safeguard_extract_mend (text, length);
-
-  return g_string_chunk_insert (texts, mended);
+  return reading->extract->delimiter == OF_SHEET
+             ? text
+             : g_string_chunk_insert_len (reading->extract->texts, text, (gssize)length);
 }
 
 static void

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Finds an XML file's encoding from its declaration. */
+/* Follows the encoding that an XML file or a web page declares. */
 #include "safeguard-markup-private.h"
 
 #include <string.h>
@@ -9,50 +9,31 @@
 /* The declaration is shorter. */
 #define START 1024
 
-/* As the declaration names it; NULL if there is none. (transfer full) */
+#define IN_XML "^<\\?xml\\s[^>]*?\\bencoding\\s*=\\s*[\"']([\\w.:-]+)[\"']"
+#define IN_HTML "(?i)<meta\\s[^>]*?\\bcharset\\s*=\\s*[\"']?([\\w.:-]+)"
+
+/* Returns NULL if no encoding is declared. (transfer full) */
 static char *
-find_declared (const char *start, gsize length)
+find_declared (const char *pattern, const char *start, gsize length)
 {
-  g_autoptr (GRegex) declaration = g_regex_new (
-      "^<\\?xml\\s[^>]*?\\bencoding\\s*=\\s*[\"']([\\w.:-]+)[\"']", G_REGEX_RAW, 0, NULL);
+  g_autoptr (GRegex) declaration = g_regex_new (pattern, G_REGEX_RAW, 0, NULL);
   g_autoptr (GMatchInfo) found = NULL;
 
-  return g_regex_match_full (declaration, start, (gssize)length, 0, 0, &found, NULL)
+  return length > 0
+                 && g_regex_match_full (declaration, start, (gssize)MIN (length, START), 0, 0,
+                                        &found, NULL)
              ? g_match_info_fetch (found, 1)
              : NULL;
 }
 
-/* Programs often declare UTF-16, which they use in memory, but save UTF-8. So a Unicode encoding
- * counts only if the bytes show it. */
-static gboolean
-is_unicode (const char *encoding)
+char *
+safeguard_markup_decode_page (GBytes *bytes)
 {
-  static const char *const names[]
-      = {"UTF8", "UTF-8", "UTF16", "UTF-16", "UTF32", "UTF-32", "UCS", "ISO-10646", "UNICODE"};
+  g_autofree char *declared
+      = find_declared (IN_HTML, g_bytes_get_data (bytes, NULL), g_bytes_get_size (bytes));
+  g_autoptr (GBytes) text = safeguard_encoding_salvage_bytes (bytes, declared);
 
-  for (guint i = 0; i < G_N_ELEMENTS (names); i++)
-    if (g_ascii_strncasecmp (encoding, names[i], strlen (names[i])) == 0)
-      return TRUE;
-
-  return FALSE;
-}
-
-/* The bytes take priority over the declaration. Returns NULL for UTF-8. (transfer full) */
-static char *
-find_encoding (const char *start, gsize length)
-{
-  const char *shown = safeguard_encoding_of_start (start, length);
-  g_autofree char *declared = NULL;
-
-  if (shown != NULL)
-    return g_strdup (shown);
-  if (length >= 4 && memcmp (start, "\0\0\0<", 4) == 0)
-    return g_strdup ("UTF-32BE");
-  if (safeguard_encoding_measure_mark (start, length) > 0)
-    return NULL;
-  declared = find_declared (start, length);
-
-  return declared == NULL || is_unicode (declared) ? NULL : g_steal_pointer (&declared);
+  return g_strchug (g_strndup (g_bytes_get_data (text, NULL), g_bytes_get_size (text)));
 }
 
 /* GLib treats a byte order mark as text. */
@@ -98,8 +79,8 @@ safeguard_markup_decode (const char *name, GInputStream *stream, GError **error)
 {
   g_autoptr (GInputStream) buffered = g_buffered_input_stream_new_sized (stream, START);
   GBufferedInputStream *buffer = G_BUFFERED_INPUT_STREAM (buffered);
-  g_autofree char *encoding = NULL;
-  const char *start = NULL;
+  g_autofree char *declared = NULL;
+  const char *encoding, *start = NULL;
   gsize length = 0;
   gssize added = 1;
 
@@ -111,7 +92,8 @@ safeguard_markup_decode (const char *name, GInputStream *stream, GError **error)
     }
   if (added < 0)
     return NULL;
-  encoding = find_encoding (start, length);
+  declared = find_declared (IN_XML, start, length);
+  encoding = safeguard_encoding_choose (start, length, declared);
   g_input_stream_skip (buffered, measure_mark (start, length), NULL, NULL);
 
   return encoding != NULL ? convert (name, buffered, encoding, error) : g_steal_pointer (&buffered);

@@ -44,6 +44,9 @@ struct _SafeguardMarkup
  * declaration, or the error of the stream. */
 gboolean safeguard_markup_read (SafeguardMarkup *self, GInputStream *stream, GError **error);
 
+/* Converts a web page to UTF-8, without its leading white space. (transfer full) */
+char *safeguard_markup_decode_page (GBytes *bytes);
+
 /* --- for the reader */
 
 /* The line on which the current tag ends. */

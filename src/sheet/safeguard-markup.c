@@ -173,66 +173,18 @@ parse (SafeguardMarkup *self, const char *text, gsize length)
   return self->error == NULL;
 }
 
-/* Past ASCII without a NUL, eight bytes at a time: a return is little else. */
-static const char *
-skip_ascii (const char *text, const char *end)
+/* GLib's parser must get only UTF-8, because an invalid name makes it set its error twice. */
+static void
+parse_chunk (SafeguardMarkup *self, const char *bytes, gsize length)
 {
-  const guint64 each = G_GUINT64_CONSTANT (0x0101010101010101);
+  g_autoptr (GString) text = safeguard_encoding_measure_utf8 (bytes, length) < length
+                                 ? safeguard_encoding_convert (bytes, length, NULL, NULL)
+                                 : NULL;
+  gsize before_nul = text != NULL ? strlen (text->str) : length;
 
-  for (guint64 eight; end - text >= (gssize)sizeof eight; text += sizeof eight)
-    {
-      memcpy (&eight, text, sizeof eight);
-      if (((eight | (eight - each)) & (0x80 * each)) != 0)
-        break;
-    }
-
-  return text;
-}
-
-/* The length of the valid UTF-8. GLib's parser must get nothing else, because an invalid name makes
- * it set its error twice. */
-static gsize
-measure_whole (const char *text, gsize length, gboolean *good)
-{
-  const char *end = text, *last = text + length;
-
-  /* A little at a time, so that one accent does not slow down all behind it. */
-  for (const char *from = NULL; end != from;)
-    {
-      from = skip_ascii (end, last);
-      g_utf8_validate (from, MIN (last - from, 64), &end);
-    }
-  *good = end == last
-          || (*end != '\0' && g_utf8_get_char_validated (end, last - end) == (gunichar)-2);
-
-  return (gsize)(end - text);
-}
-
-/* Reads invalid UTF-8 as Windows-1252, because a wrong accent is better than a rejected return.
- * Returns the bytes used. Any remainder is an incomplete character. */
-static gsize
-parse_mending (SafeguardMarkup *self, const char *text, gsize length)
-{
-  for (gsize at = 0;; at++)
-    {
-      gboolean good;
-      gsize whole = measure_whole (text + at, length - at, &good);
-      char character[6];
-
-      if (whole > 0 && !parse (self, text + at, whole))
-        return length;
-      at += whole;
-      if (good)
-        return at;
-      if (text[at] == '\0')
-        reject_malformed (self);
-      else
-        parse (self, character,
-               (gsize)g_unichar_to_utf8 (safeguard_encoding_windows_1252 ((guint8)text[at]),
-                                         character));
-      if (self->error != NULL)
-        return length;
-    }
+  if ((before_nul == 0 || parse (self, text != NULL ? text->str : bytes, before_nul))
+      && text != NULL && before_nul < text->len)
+    reject_malformed (self);
 }
 
 static void
@@ -245,8 +197,9 @@ read_all (SafeguardMarkup *self, GInputStream *stream)
   while ((n = g_input_stream_read (stream, chunk + kept, CHUNK - kept, NULL, &self->error)) > 0)
     {
       gsize length = kept + (gsize)n;
-      gsize whole = parse_mending (self, chunk, length);
+      gsize whole = safeguard_encoding_without_cut_character (chunk, length);
 
+      parse_chunk (self, chunk, whole);
       if (self->error != NULL)
         return;
       kept = length - whole;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-concern-private.h"
-#include "safeguard-extract-private.h"
+#include "safeguard-encoding-private.h"
 
 /**
  * SafeguardJudgement:
@@ -60,7 +60,7 @@ safeguard_judgement_init (SafeguardJudgement *self)
 static char *
 repair (const char *text)
 {
-  return text != NULL ? safeguard_extract_mend (text, strlen (text)) : NULL;
+  return text != NULL ? safeguard_encoding_salvage (text, strlen (text)) : NULL;
 }
 
 SafeguardJudgement *

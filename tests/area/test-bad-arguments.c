@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Text in Windows-1252 is repaired, and a time after the year 9999 gives an error. */
+/* Text in Windows-1252 is repaired or rejected, and a time after the year 9999 gives an error. */
 #include <safeguard/safeguard.h>
 #include <string.h>
 
@@ -69,6 +69,34 @@ test_owner (void)
   g_assert_cmpuint (n_own, >, 0);
 }
 
+/* A file can be in Windows-1252, but a string cannot. */
+static void
+test_json (void)
+{
+  g_autoptr (SafeguardArea) area = open_area ();
+  g_autoptr (SafeguardAreaRecord) record = safeguard_area_create (area, "concern", "c-1", NULL);
+  GError *errors[5] = {NULL};
+
+#define EVENTS                                                                                     \
+  "[{\"type\":\"note\",\"at\":\"2026-12-01\",\"text\":\"The baby isn\222t breathing\"}]"
+  g_assert_null (safeguard_area_load (area,
+                                      "{\"safeguard-record\":1,\"kind\":\"concern\",\"id\":\"c-1\","
+                                      "\"area\":\"kent\",\"events\":" EVENTS "}",
+                                      NULL, &errors[0]));
+  g_assert_null (safeguard_area_import_record (area, "concern", EVENTS, NULL, &errors[1]));
+  g_assert_null (safeguard_area_record_sync (record, EVENTS, NULL, &errors[2]));
+  g_assert_false (safeguard_area_record_set_extra (record, "x-name", "\"Zo\353\"", &errors[3]));
+  g_assert_null (safeguard_fund_mapping_new ("source: \243", &errors[4]));
+  for (guint i = 0; i < G_N_ELEMENTS (errors); i++)
+    {
+      g_autoptr (GError) error = errors[i];
+      g_autofree char *danger = safeguard_error_dup_danger (error);
+
+      g_assert_error (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_NOT_UTF8);
+      g_assert_cmpint (danger != NULL, ==, i < 3);
+    }
+}
+
 static void
 test_stamp (void)
 {
@@ -95,6 +123,7 @@ main (int argc, char **argv)
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/bad-arguments/judgement", test_judgement);
   g_test_add_func ("/bad-arguments/owner", test_owner);
+  g_test_add_func ("/bad-arguments/json", test_json);
   g_test_add_func ("/bad-arguments/stamp", test_stamp);
 
   return g_test_run ();

@@ -12,6 +12,12 @@ test('json-writer',
   protocol: 'tap',
   suite: ['unit', 'base'],
 )
+test('encoding',
+  executable('test-encoding', 'test-encoding.c', dependencies: internal_dep),
+  args: fixed_seed,
+  protocol: 'tap',
+  suite: ['unit', 'base'],
+)
 test('shown',
   executable('test-shown', 'test-shown.c', dependencies: internal_dep),
   protocol: 'tap',

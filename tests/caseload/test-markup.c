@@ -147,7 +147,6 @@ static const Saved saved[] = {
     {"UTF-16BE", "UTF-16", "", "Zo\xc3\xab"},
     {"UTF-16LE", NULL, "\xff\xfe", "Zo\xc3\xab"},
     {"UTF-16LE", "UTF-8", "\xff\xfe", "Zo\xc3\xab"},
-    {"UTF-32BE", "UTF-8", "", "Zo\xc3\xab"},
     {"UTF-8", "UTF-16", "", "Zo\xc3\xab"},
     {"UTF-8", "utf16", "", "Zo\xc3\xab"},
     {"UTF-8", "unicode", "", "Zo\xc3\xab"},

@@ -247,6 +247,12 @@ class Append(CommandTest):
             written = (self.folder / 'fund.jsonl').read_bytes().decode(coding).splitlines()
             self.assertEqual((written[:-1], len(written)), (LINES, 4))
 
+    def test_text_that_needs_utf_8_is_kept(self):
+        line = json.dumps({**EVENTS[0], 'note': 'Łukasz’s'}, ensure_ascii=False)
+        self.file('fund.jsonl', line.encode().replace('’'.encode(), b'\x92'))
+        self.assertEqual(self.append(100)[0], 0)
+        self.assertEqual((self.folder / 'fund.jsonl').read_bytes().decode().splitlines()[0], line)
+
     def test_a_line_that_was_cut_gives_way(self):
         self.file('fund.jsonl', LINES[0] + '\n' + LINES[1][:30])
         status, _out, err = self.append(100)

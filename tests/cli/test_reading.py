@@ -32,6 +32,22 @@ class Encodings(CommandTest):
                 piped = self.answer('assess', *STOCKPORT, '-', given=text.encode(encoding))
                 self.assertEqual(piped, clean)
 
+    def test_a_note(self):
+        text = 'Mum said “the baby isn’t breathing.”'
+        clean = self.run_command('assess', *STOCKPORT, self.file('note.txt', text))
+        self.assertIn('999', clean[1])
+        for encoding in ENCODINGS:
+            with self.subTest(encoding=encoding):
+                file = self.file('note.txt', text.encode(encoding))
+                self.assertEqual(self.run_command('assess', *STOCKPORT, file), clean)
+
+    def test_a_served_request(self):
+        request = {'safeguard-request': 1, 'verb': 'record-open', 'policy': 'leeds', 'kind': 'fund', 'id': '2025–26 (£)',
+                   'now': '2026-12-01T10:00'}
+        line = json.dumps(request, ensure_ascii=False).encode('cp1252')
+        done = subprocess.run([PROGRAM, 'serve'], input=line, capture_output=True, check=True)
+        self.assertEqual(json.loads(done.stdout)['id'], request['id'])
+
     def test_a_pack(self):
         for encoding in ENCODINGS:
             with self.subTest(encoding=encoding):
@@ -73,7 +89,7 @@ class Lines(CommandTest):
 
     def test_one_bad_line_costs_one_line(self):
         good = [json.dumps(line).encode() for line in LINES]
-        for bad in (b'{"present": ["negl', b'{"id": "\xff\xfe"}', b'oops', b'{"a": \x00}', b'[' * 100000,
+        for bad in (b'{"present": ["negl', b'{"id": "\xff\0"}', b'oops', b'{"a": \x00}', b'[' * 100000,
                     b'{"presen": []}', b'{"present": {"neglect": []}}'):
             with self.subTest(bad=bad[:30]):
                 file = self.file('cases.jsonl', b'\n'.join((good[0], bad, good[1])))

@@ -36,8 +36,8 @@ TEXTS = (
     ('unknown key', '{"presant": []}', 'unknown-key', 1, None, None, 'present'),
     ('impossible date', '{"date": "2019-02-29"}', 'impossible-date', 1, None, 'date',
      'not a valid date'),
-    ('half a character', b'{"present": ["caf\xc3', 'not-utf8', 1, 18, None, 'byte 17'),
-    ('NUL', b'{"present": [\0]}', 'contains-nul', 1, 14, None, 'byte 13'),
+    ('half a character', '{"present": ["café'.encode('utf-16')[:-1], 'not-utf8', 1, 18, None, 'UTF-16'),
+    ('NUL', b'{"present": [\0]}', 'contains-nul', 1, 14, None, 'NUL'),
     ('a spelled NUL', '{"present": ["\\u0000"]}', 'contains-nul', 1, None, None, 'NUL'),
     ('two documents', 'present: []\n---\npresent: []\n', 'several-documents', 2, 1, None,
      'second document'),
@@ -127,7 +127,7 @@ class RefusalsTest(CommandTest):
         self.assertEqual(code, '  [unknown-fact]')
 
     def test_standard_input(self):
-        for given, code in ((b'{"present": [\0]}', 'contains-nul'), (b'\xff', 'not-utf8'),
+        for given, code in ((b'{"present": [\0]}', 'contains-nul'), (b'\xff', 'wrong-type'),
                             (b' ' * (LIMIT + 1), 'too-large'),
                             (b'{"present": ["x"]}', 'unknown-fact')):
             refused = self.assert_left_out if code == 'unknown-fact' else self.assert_refused

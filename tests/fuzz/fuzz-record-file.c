@@ -2,13 +2,14 @@
 /* The pieces of any file are inside it, in order, and do not overlap. */
 #include "fuzz.h"
 
+#include "safeguard-encoding-private.h"
 #include "safeguard-file-content-private.h"
 
 int
 LLVMFuzzerTestOneInput (const uint8_t *data, size_t size)
 {
   g_autoptr (GBytes) bytes = g_bytes_new (data, size);
-  g_autoptr (GBytes) text = safeguard_record_file_decode ("a.json", bytes, NULL);
+  g_autoptr (GBytes) text = safeguard_encoding_decode_bytes ("a.json", bytes, NULL);
   g_autoptr (GArray) pieces = text != NULL ? safeguard_record_file_split (text) : NULL;
   SafeguardFileContent content = safeguard_record_file_inspect ("a.json", bytes);
 

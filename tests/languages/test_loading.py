@@ -19,7 +19,7 @@ COMMAND = os.path.abspath(sys.argv[1])
 LEEDS = safeguard.Area.open('leeds')
 MEBIBYTE = 1024 * 1024
 DANGER = {'type': 'note', 'at': '2026-12-01', 'text': 'The baby is not breathing'}
-ROUTINE = {'type': 'note', 'at': '2026-12-01', 'text': 'The fare of £15 wasn’t paid.'}
+ROUTINE = {'type': 'note', 'at': '2026-12-01', 'text': 'The fare (£) for 2025–26 wasn’t paid. Mum said “no.”'}
 # Each program adds a note to each file, saves it twice, and prints the code, field and danger of any error.
 PYTHON = """
 import json, pathlib, sys
@@ -105,6 +105,34 @@ class LoadingTest(unittest.TestCase):
         for errors in self.in_each_language(files):
             self.assertEqual(errors, [None] * len(files))
             self.assertEqual({self.first_event(name)['text'] for name in files}, {ROUTINE['text']})
+
+    def test_windows_text_beside_utf_8(self):
+        event = {**ROUTINE, 'text': 'Łukasz’s fare (£)'}
+        content = stored(event).encode().replace('’'.encode(), b'\x92')
+        for errors in self.in_each_language({'c-1.json': content}):
+            self.assertEqual((errors, self.first_event('c-1.json')['text']), ([None], event['text']))
+        self.path.write_bytes(content)
+        self.assertNotIn('error', self.ask_command('add', self.path, 'note', 'text=Phoned.'))
+        self.assertEqual(self.first_event('c-1.json')['text'], event['text'])
+        for given in (content, stored(event).encode('utf-16')):
+            self.assertEqual(json.loads(LEEDS.load(given).to_json())['events'][0]['text'], event['text'])
+
+    def test_danger_in_each_encoding(self):
+        note = {**DANGER, 'text': 'Mum said “the baby isn’t breathing.”'}
+        for encoding in ('cp1252', 'utf-16', 'utf-16-be'):
+            whole = stored(note).encode(encoding)
+            files = {'cut.json': whole[:-3], 'padded.json': whole + bytes(64)}
+            for errors in self.in_each_language(files):
+                self.assertEqual([is_danger for _, _, is_danger in errors], [True, True], encoding)
+
+    def test_a_list_is_the_same_in_each_encoding(self):
+        text = stored(ROUTINE, {'type': 'facts', 'at': '2026-12-01', 'immediate-danger': 'yes'})
+        self.path.write_bytes(text.encode())
+        expected = [self.run_program(program, [self.folder]) for program in LISTS]
+        self.assertTrue(all(rows for [rows] in expected))
+        for encoding in ('cp1252', 'utf-16'):
+            self.path.write_bytes(text.encode(encoding))
+            self.assertEqual([self.run_program(program, [self.folder]) for program in LISTS], expected)
 
     def test_old_times_stay_the_same(self):
         # The first three are as version 1.9 wrote them.

@@ -21,7 +21,7 @@ static const BadText bad_texts[] = {
     {"pair-in-yaml", "a: \"\\ud83d\\ude00\"", -1, SAFEGUARD_ERROR_MALFORMED_TEXT, 1, 7},
     {"control-character", "a: 1\nb: \"x\001\"", -1, SAFEGUARD_ERROR_MALFORMED_TEXT, 2, 6},
     {"tab-after-question", "\xef\xbb\xbf? ne: \t:", -1, SAFEGUARD_ERROR_WRONG_TYPE, 1, 3},
-    {"truncated-utf8", "a: caf\xc3", -1, SAFEGUARD_ERROR_NOT_UTF8, 1, 7},
+    {"truncated-utf16", "\377\376a\0:\0 ", 7, SAFEGUARD_ERROR_NOT_UTF8, 1, 3},
     {"nul", "a: 1\nb: \0x", 10, SAFEGUARD_ERROR_CONTAINS_NUL, 2, 4},
     {"escaped-nul", "a: \"\\0\"", -1, SAFEGUARD_ERROR_CONTAINS_NUL, 1, 4},
     {"two-documents", "a: 1\n---\nb: 2\n", -1, SAFEGUARD_ERROR_SEVERAL_DOCUMENTS, 2, 1},

@@ -208,40 +208,6 @@ test_encodings (void)
     }
 }
 
-/* What could be several encodings is refused, at the byte. */
-static void
-test_uncertain_encodings (void)
-{
-  static const struct
-  {
-    const char *text;
-    gsize length;
-    guint column;
-  } rows[] = {
-      {"a: Ynys M\x99n\n", 12, 10},        /* of a Mac */
-      {"a: Ynys M\x93n\n", 12, 10},        /* of DOS */
-      {"a: M\xc3\xb4n, M\xf4n\n", 13, 10}, /* half of it is UTF-8 */
-      {"a: caf\xc3", 7, 7},                /* cut within a character */
-      {"\xff\xfe"
-       "a\0:\0 \0\x00\xd8"
-       "b\0",
-       12, 4}, /* half a pair of UTF-16 */
-  };
-
-  for (gsize i = 0; i < G_N_ELEMENTS (rows); i++)
-    {
-      g_autoptr (GError) error = NULL;
-      g_autoptr (SafeguardDocument) document
-          = safeguard_document_read ("r.yaml", rows[i].text, rows[i].length, &error);
-
-      g_assert_null (document);
-      g_assert_error (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_NOT_UTF8);
-      g_test_message ("%s", error->message);
-      g_assert_cmpuint (safeguard_issue_get_column (safeguard_error_peek_issue (error)), ==,
-                        rows[i].column);
-    }
-}
-
 /* --- nothing */
 
 static void
@@ -299,7 +265,6 @@ main (int argc, char *argv[])
   g_test_add_func ("/json/nearly-json", test_nearly_json);
   g_test_add_func ("/json/malformed", test_malformed);
   g_test_add_func ("/json/encodings", test_encodings);
-  g_test_add_func ("/json/uncertain-encodings", test_uncertain_encodings);
   g_test_add_func ("/json/nothing-is-left-out", test_nothing_is_left_out);
 
   g_test_add_func ("/json/written-json-is-valid", test_written_json_is_valid);

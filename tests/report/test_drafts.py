@@ -104,6 +104,8 @@ def as_semicolons(text):
 KINDS = {'d.docx': as_word, 'd.html': as_html, 'd.xlsx': as_workbook, 'd.csv': str.encode,
          'semicolons.csv': as_semicolons, 'wide.csv': lambda text: text.encode('utf-16'),
          'wide.html': lambda text: as_html(text).decode().encode('utf-16'),
+         'unmarked.html': lambda text: as_html(text).decode().encode('utf-16-be'),
+         'declared.html': lambda text: b'<meta charset="cp850">' + as_html(text).replace(b'&pound;', b'\x9c'),
          'marked.html': lambda text: b'\xef\xbb\xbf' + as_html(text)}
 
 

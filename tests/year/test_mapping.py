@@ -85,6 +85,14 @@ class MappingTest(unittest.TestCase):
         self.assertEqual((kept[0], kept[-1]), ('# ours', line), shown)
         self.assertEqual(self.file.read_text(), ODD_COLUMNS)
 
+    def test_terminal_appends_to_answers_that_notepad_saved(self):
+        self.file.write_text(ODD_COLUMNS)
+        for encoding in ('cp1252', 'utf-16'):
+            self.mapping.write_text('# ours (£)\n', encoding=encoding)
+            line = self.offered()[0]
+            shown = self.at_terminal(b'1\nq\n')
+            self.assertEqual(self.mapping.read_text(encoding='utf-8').splitlines(), ['# ours (£)', line], shown)
+
     def test_five_questions_at_a_time_and_each_only_once(self):
         self.file.write_text(ACTIONS)
         for name in ('Ant', 'Bee', 'Cat', 'Dog', 'Eel', 'Fox', 'Gnu'):

@@ -8,6 +8,7 @@ import json
 import math
 import os
 import pathlib
+import re
 from typing import Any, Dict, List, Mapping, Tuple, Union
 
 from ._error import Error, refusal
@@ -61,15 +62,23 @@ def encode(text: str) -> bytes:
         raise refusal('not-utf8', 'the text contains an unpaired surrogate, which is not valid in UTF-8') from None
 
 
+def _read_windows_1252(error: UnicodeError) -> Tuple[str, int]:
+    assert isinstance(error, UnicodeDecodeError)
+    return error.object[error.start:error.end].decode('cp1252', 'replace'), error.end
+
+
+codecs.register_error('safeguard-windows-1252', _read_windows_1252)
+
+
 def decode(content: bytes, name: str) -> str:
-    """As the editors of Windows save it too."""
-    is_wide = content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-    for encoding in ('utf-16',) if is_wide else ('utf-8-sig', 'cp1252'):
-        try:
-            return content.decode(encoding)
-        except UnicodeDecodeError:
-            continue
-    raise refusal('not-utf8', 'the file is not UTF-8, UTF-16 or Windows-1252 text', source=name)
+    """Reads a file by the rule of the library's safeguard_encoding_to_utf8(), for a call that takes only a string."""
+    encoding = ('utf-16-le' if re.match(rb'\xff\xfe|[\x01-\x7f]\0[^\0]\0', content) else
+                'utf-16-be' if re.match(rb'\xfe\xff|\0[\x01-\x7f]\0[^\0]', content) else None)
+    try:
+        text = content.decode(encoding) if encoding else content.decode('utf-8', 'safeguard-windows-1252')
+    except UnicodeDecodeError:
+        raise refusal('not-utf8', 'the text has a character that is not valid UTF-16', source=name) from None
+    return text[1:] if text.startswith('\ufeff') else text
 
 
 def _plain(value: Any) -> Any:

@@ -4,9 +4,9 @@
 
 #include "safeguard-case-words-private.h"
 #include "safeguard-catalogue-shared-private.h"
+#include "safeguard-encoding-private.h"
 #include "safeguard-moment-private.h"
 #include "safeguard-handles-private.h"
-#include "safeguard-extract-private.h"
 #include "safeguard-level-outside-england-private.h"
 
 /* The best available thresholds for a child in @area. */
@@ -107,7 +107,7 @@ safeguard_assess_contact (const char *area,
   g_return_val_if_fail (error == NULL || *error == NULL, NULL);
 
   SafeguardCatalogue *catalogue = safeguard_catalogue_peek_default (error);
-  g_autofree char *name = safeguard_extract_mend (area, strlen (area));
+  g_autofree char *name = safeguard_encoding_salvage (area, strlen (area));
   g_autoptr (GDateTime) then = at != NULL ? g_date_time_ref (at) : g_date_time_new_now_utc ();
   SafeguardMoment moment = safeguard_moment_from_date_time (then);
   g_autoptr (SafeguardPolicy) policy = NULL;

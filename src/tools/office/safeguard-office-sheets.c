@@ -4,6 +4,7 @@
 
 #include "safeguard-cell-private.h"
 #include "safeguard-heading-private.h"
+#include "safeguard-markup-private.h"
 #include "safeguard-office-report-files-private.h"
 #include "safeguard-office-unreadable-private.h"
 #include "safeguard-seal-private.h"
@@ -417,22 +418,6 @@ add_text (SafeguardOffice *self, const char *name, GBytes *bytes, GError **error
   return extract != NULL;
 }
 
-/* Returns the file in UTF-8, or NULL if it does not start with a tag. (transfer full) */
-static char *
-decode_web_page (const char *data, gsize length)
-{
-  gboolean is_wide = length > 2 && memcmp (data, "\xff\xfe", 2) == 0;
-  gsize start = 0;
-
-  while (start < length && strchr (" \t\r\n\xef\xbb\xbf\xff\xfe", data[start]) != NULL)
-    start++;
-  if (start == length || data[start] != '<')
-    return NULL;
-
-  return is_wide ? g_convert (data, (gssize)length, "UTF-8", "UTF-16", NULL, NULL, NULL)
-                 : safeguard_extract_mend (data + start, length - start);
-}
-
 static gboolean
 add_any (SafeguardOffice *self, const char *name, GBytes *bytes, GError **error)
 {
@@ -455,10 +440,10 @@ add_any (SafeguardOffice *self, const char *name, GBytes *bytes, GError **error)
       && !safeguard_extract_is_encrypted (data, length))
     return add_old_workbook (self, name, bytes, error);
 
-  g_autofree char *html = is_called_xls ? decode_web_page (data, length) : NULL;
+  g_autofree char *html = is_called_xls ? safeguard_markup_decode_page (bytes) : NULL;
 
-  return html != NULL ? add_web_page (self, name, html, error)
-                      : add_text (self, name, bytes, error);
+  return html != NULL && *html == '<' ? add_web_page (self, name, html, error)
+                                      : add_text (self, name, bytes, error);
 }
 
 /* A workbook often has a blank "Sheet2", but an empty "Actions" has lost its data. */

@@ -49,7 +49,7 @@ safeguard_drafting_read_text (SafeguardDrafting *self, const char *text, gsize l
       n_lines += !is_blank (line, n);
       n_rows += is_table_row (line, n);
     }
-  if (2 * n_rows >= n_lines || !g_utf8_validate_len (text, length, NULL))
+  if (2 * n_rows >= n_lines)
     return FALSE;
   for (const char *line = text; line < end; line += n)
     {

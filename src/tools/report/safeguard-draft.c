@@ -8,6 +8,7 @@
 #include "safeguard-hint-private.h"
 #include "safeguard-issue-private.h"
 #include "safeguard-issue-remedy-private.h"
+#include "safeguard-markup-private.h"
 #include "safeguard-office-report-files-private.h"
 #include "safeguard-shown-private.h"
 #include "safeguard-summary-lines-private.h"
@@ -317,22 +318,6 @@ safeguard_drafting_end_table (SafeguardDrafting *self)
 
 /* --- a file */
 
-/* In UTF-8; NULL if it does not begin with a tag. (transfer full) */
-static char *
-decode_page (const char *text, gsize length)
-{
-  gboolean is_wide
-      = length > 2 && (memcmp (text, "\xff\xfe", 2) == 0 || memcmp (text, "\xfe\xff", 2) == 0);
-  g_autofree char *page
-      = is_wide ? g_convert (text, (gssize)length, "UTF-8", "UTF-16", NULL, NULL, NULL)
-                : safeguard_extract_mend (text, length);
-  const char *first = page != NULL ? page + strspn (page, " \t\r\n\xef\xbb\xbf") : "";
-
-  return first[0] == '<' && (g_ascii_isalpha (first[1]) || first[1] == '!' || first[1] == '?')
-             ? g_strdup (first)
-             : NULL;
-}
-
 static gboolean
 read_any (SafeguardDrafting *self, GBytes *bytes, GError **error)
 {
@@ -359,9 +344,9 @@ read_any (SafeguardDrafting *self, GBytes *bytes, GError **error)
       return FALSE;
     }
 
-  g_autofree char *page = decode_page (text, length);
+  g_autofree char *page = safeguard_markup_decode_page (bytes);
 
-  if (page != NULL)
+  if (page[0] == '<' && (g_ascii_isalpha (page[1]) || page[1] == '!' || page[1] == '?'))
     {
       safeguard_drafting_read_html (self, page);
       return TRUE;

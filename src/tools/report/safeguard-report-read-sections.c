@@ -27,7 +27,7 @@ read_text (const char *name, GBytes *bytes, GError **error)
 
   g_autoptr (GString) plain = g_string_new (NULL);
 
-  for (gsize i = length >= 3 && memcmp (text, "\xef\xbb\xbf", 3) == 0 ? 3 : 0; i < length; i++)
+  for (gsize i = safeguard_encoding_measure_mark (text, length); i < length; i++)
     if (text[i] != '\r')
       g_string_append_c (plain, text[i]);
     else if (i + 1 == length || text[i + 1] != '\n')

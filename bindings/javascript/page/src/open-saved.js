@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
 // Reads a saved file, and finds the screen that it belongs to.
+import {textOf} from './file-text.js';
 import {AreaRecord, Rejected} from './records/area-record.js';
 import {readSaved} from './saved.js';
 
@@ -11,16 +12,6 @@ import {readSaved} from './saved.js';
 // The library's limit for a record.
 const MAX_MB = 8;
 const MAX_EXPORT_MB = 64;
-
-/**
- * Returns the text of a file. An editor may have saved it again as UTF-16.
- * @param {File} file
- */
-export async function textOf(file) {
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  const encoding = bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : bytes[0] === 0xfe && bytes[1] === 0xff ? 'utf-16be' : 'utf-8';
-  return new TextDecoder(encoding).decode(bytes);
-}
 
 /** @param {string} text */
 function parseJson(text) {

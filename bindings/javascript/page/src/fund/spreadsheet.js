@@ -5,7 +5,7 @@ import {markOutOfDate} from '../busy.js';
 import {details, element, paragraph} from '../elements.js';
 import {showErrors} from '../error-summary.js';
 import {describeError, ending, refusal} from '../files.js';
-import {textOf} from '../open-saved.js';
+import {textOf} from '../file-text.js';
 import {AreaRecord, Rejected} from '../records/area-record.js';
 import {capitalised} from '../records/step-fields.js';
 import {reasonOf} from '../records/step-form.js';

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 /* eslint-env browser */
 // The business unit's open files and answers. The year and report screens share them until the files or the tab are closed.
+import {textOf} from '../file-text.js';
 import {MB, ending, refusal} from '../files.js';
 import {capitalised} from '../records/step-fields.js';
 
@@ -28,23 +29,13 @@ async function copyOf(file) {
 }
 
 /**
- * Notepad may have saved the file in another encoding.
- * @param {File} file
- */
-async function readText(file) {
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  const text = new TextDecoder(bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8').decode(bytes);
-  return text.includes('\uFFFD') ? new TextDecoder('windows-1252').decode(bytes) : text;
-}
-
-/**
  * Saved answers have a date in their name, and a browser may add a number. A renamed file is known by its lines.
  * @param {File} file
  */
 export async function isAnswersFile(file) {
   if (/^safeguard-year[-\d ()]*\.txt$/i.test(file.name))
     return true;
-  const lines = ending(file.name) === 'txt' && file.size <= MB ? (await readText(file)).split('\n').filter(line => !/^\s*(#|format \d|$)/.test(line)) : [];
+  const lines = ending(file.name) === 'txt' && file.size <= MB ? (await textOf(file)).split('\n').filter(line => !/^\s*(#|format \d|$)/.test(line)) : [];
   return lines.filter(line => /^[a-z]+ [^\t]+= *\S/.test(line)).length > lines.length / 2;
 }
 
@@ -119,7 +110,7 @@ class Office {
       const isReturn = areReturns || ending(file.name) === 'xml' || this.returns.some(one => one.name === file.name);
       this.remove(file.name);
       if (await isAnswersFile(copy))
-        this.savedAnswers.set(file.name, await readText(copy));
+        this.savedAnswers.set(file.name, await textOf(copy));
       else
         (isReturn ? this.returns : this.records).push(copy);
     }

@@ -8,7 +8,7 @@ import {makeField} from '../fields.js';
 import {ending, MB} from '../files.js';
 import {unsaved} from '../unsaved.js';
 import {enterForm, goBack} from '../navigation.js';
-import {textOf} from '../open-saved.js';
+import {textOf} from '../file-text.js';
 import {copyDetails, saveCopy, savePack} from '../rules/copy.js';
 import {readRuleFiles} from '../rules/files.js';
 import {ruleForm} from '../rules/form.js';
