@@ -26,6 +26,9 @@ typedef struct
   GError **error;
 } SafeguardDocumentBuilder;
 
+void safeguard_document_builder_init (SafeguardDocumentBuilder *self,
+                                      SafeguardDocument *document,
+                                      GError **error);
 /* Frees what is still open. */
 void safeguard_document_builder_clear (SafeguardDocumentBuilder *self);
 /* Whether a key is to come next. */

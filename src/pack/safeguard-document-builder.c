@@ -15,6 +15,18 @@
 /* A map with more keys than this looks for duplicates in a table, not along the list. */
 #define FEW_KEYS 16
 
+/* The stack is not cleared, because that takes as long as reading a short event. */
+void
+safeguard_document_builder_init (SafeguardDocumentBuilder *self,
+                                 SafeguardDocument *document,
+                                 GError **error)
+{
+  self->document = document;
+  self->error = error;
+  self->key = NULL;
+  self->depth = self->key_line = self->key_column = 0;
+}
+
 void
 safeguard_document_builder_clear (SafeguardDocumentBuilder *self)
 {

@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "safeguard-ids-private.h"
+
 /* A record can have thousands of small events. So an excerpt's document, nodes and strings share
  * one block of memory. */
 
@@ -24,11 +26,7 @@ typedef struct
 static gboolean
 is_left_out (const SafeguardNode *child, const char *const *without)
 {
-  for (; *without != NULL; without++)
-    if (**without == *child->key && strcmp (*without, child->key) == 0)
-      return TRUE;
-
-  return FALSE;
+  return safeguard_ids_contain (without, child->key);
 }
 
 static void
@@ -47,10 +45,9 @@ measure (const SafeguardNode *node, Size *size)
 static const char *
 copy_text (const char *text, Room *room)
 {
-  gsize length = strlen (text) + 1;
-  char *copy = memcpy (room->text, text, length);
+  char *copy = room->text;
 
-  room->text += length;
+  room->text = g_stpcpy (copy, text) + 1;
 
   return copy;
 }
@@ -86,20 +83,21 @@ excerpt (const char *name, const SafeguardNode *map, const char *const *without,
   const SafeguardNode *first = map != NULL ? map->first : NULL;
   Size size = {1, 0};
 
+  /* The keys to leave out usually come first, so look for those only once. */
+  while (first != NULL && is_left_out (first, without))
+    first = first->next;
   for (const SafeguardNode *child = first; child != NULL; child = child->next)
     if (!is_left_out (child, without))
       measure (child, &size);
 
-  SafeguardDocument *self = g_malloc0 (sizeof (SafeguardDocument)
-                                       + size.n_nodes * sizeof (SafeguardNode) + size.n_bytes);
+  SafeguardDocument *self = g_malloc (sizeof (SafeguardDocument)
+                                      + size.n_nodes * sizeof (SafeguardNode) + size.n_bytes);
   SafeguardNode *root = self->nodes, *last = NULL;
   Room room = {root + 1, (char *)(root + size.n_nodes), is_exact};
 
+  *self
+      = (SafeguardDocument){.name = name, .n_nodes = size.n_nodes, .is_record = TRUE, .root = root};
   g_atomic_ref_count_init (&self->ref_count);
-  self->name = name;
-  self->n_nodes = size.n_nodes;
-  self->is_record = TRUE;
-  self->root = root;
   *root = (SafeguardNode){.kind = SAFEGUARD_NODE_MAP, .line = 1, .column = 1, .document = self};
   for (const SafeguardNode *child = first; child != NULL; child = child->next)
     if (!is_left_out (child, without))

@@ -77,9 +77,8 @@ safeguard_document_read (const char *name, const char *text, gsize length, GErro
 static gboolean
 says_nothing (const SafeguardNode *node)
 {
-  return safeguard_node_is_nothing (node)
-         || (node->kind == SAFEGUARD_NODE_SCALAR && !node->quoted
-             && g_ascii_strcasecmp (node->text, "null") == 0);
+  return node->kind == SAFEGUARD_NODE_SCALAR && !node->quoted && !g_ascii_isdigit (*node->text)
+         && (safeguard_node_is_nothing (node) || g_ascii_strcasecmp (node->text, "null") == 0);
 }
 
 static void
@@ -110,7 +109,7 @@ leave_out_nothing (SafeguardDocument *document, SafeguardNode *node)
           keep_left_out (document, child);
           continue;
         }
-      if (!is_own)
+      if (!is_own && child->first != NULL)
         leave_out_nothing (document, child);
       *end = child;
       end = &child->next;
