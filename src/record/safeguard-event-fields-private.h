@@ -22,3 +22,5 @@ const SafeguardNode *safeguard_event_find_cause (const SafeguardNode *event, con
 /* Whether two maps, which may be NULL, are equal or would be stored in the same way. For example,
  * YAML's number 0042 is stored as the string "0042". */
 gboolean safeguard_stored_values_are_equal (const SafeguardNode *one, const SafeguardNode *other);
+/* Whether @type is lower-case words joined by hyphens, as the packs write them. */
+gboolean safeguard_is_event_type (const char *type);
