@@ -21,10 +21,9 @@ struct _SafeguardIssueLog
 SafeguardIssueLog *
 safeguard_issue_log_new (gboolean strict)
 {
-  SafeguardIssueLog *log = g_new0 (SafeguardIssueLog, 1);
+  SafeguardIssueLog *log = g_new (SafeguardIssueLog, 1);
 
-  log->strict = strict;
-  log->work = SAFEGUARD_TERMS_BUDGET;
+  *log = (SafeguardIssueLog){.strict = strict, .work = SAFEGUARD_TERMS_BUDGET};
 
   return log;
 }

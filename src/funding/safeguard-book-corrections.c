@@ -134,7 +134,7 @@ check_original (const SafeguardBook *self,
 {
   guint32 original = GPOINTER_TO_UINT (found) - 1;
   const SafeguardFundAct *first
-      = found != NULL ? g_hash_table_lookup (self->entry_acts, GUINT_TO_POINTER (original)) : NULL;
+      = found != NULL ? safeguard_book_get_entry_act (self, original) : NULL;
 
   if (found != NULL && safeguard_ledger_get_n_postings (self->ledger, original) == 2
       && (first == NULL || (first->years <= 1 && first->shares == NULL)))
@@ -168,7 +168,7 @@ safeguard_book_take_correction (SafeguardBook *self, SafeguardFundAct *act, GErr
   if (!check_original (self, act, found, error))
     return FALSE;
   difference = act->pence - stands_at (self, original);
-  first = g_hash_table_lookup (self->entry_acts, GUINT_TO_POINTER (original));
+  first = safeguard_book_get_entry_act (self, original);
   head = safeguard_ledger_get_head (self->ledger, original);
   head.effective = act->moment.day;
   head.recorded = act->recorded;

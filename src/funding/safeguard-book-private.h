@@ -60,6 +60,7 @@ typedef struct
   gint year;
   guint n_generated;
   guint n_late;
+  gint64 end; /* the first instant of the next year */
 } SafeguardYearTally;
 
 /* What an agency undertook to give. */
@@ -114,8 +115,8 @@ struct _SafeguardBook
   GArray *indices;
   GArray *uplifts;
   GArray *undertakings;     /* of SafeguardUndertaking */
-  GHashTable *entries;      /* id of an event -> entry number plus one */
-  GHashTable *entry_acts;   /* entry number -> the SafeguardFundAct; borrowed from acts */
+  GHashTable *entries;      /* borrowed id of an act -> entry number plus one */
+  GPtrArray *entry_acts;    /* the SafeguardFundAct of each entry; borrowed from acts */
   GHashTable *corrected;    /* entry number -> what its last correction set it to, in pence */
   GHashTable *reservations; /* id -> number plus one */
   GPtrArray *acts;          /* of SafeguardFundAct that made entries; referenced */
@@ -167,6 +168,10 @@ void safeguard_book_follow_up (SafeguardBook *self,
                                const SafeguardFundAct *original,
                                gint64 difference);
 void safeguard_book_carry (SafeguardBook *self, gint year, gint64 pence);
+/* Notes that @act made @entry, which later events can name by the act's id. */
+void safeguard_book_name_entry (SafeguardBook *self, SafeguardFundAct *act, guint32 entry);
+/* The act that made @entry, or NULL. Borrowed. */
+SafeguardFundAct *safeguard_book_get_entry_act (const SafeguardBook *self, guint32 entry);
 void safeguard_book_remember (SafeguardBook *self,
                               SafeguardFundAct *act,
                               guint32 entry,

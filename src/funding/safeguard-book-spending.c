@@ -513,9 +513,7 @@ take_settlement (SafeguardBook *self, SafeguardFundAct *act, GError **error)
                                           act->pence > 0 ? act->pence : reservation->pence, &entry,
                                           error))
     return FALSE;
-  g_hash_table_insert (self->entry_acts, GUINT_TO_POINTER (entry), act);
-  if (act->id != NULL)
-    g_hash_table_insert (self->entries, g_strdup (act->id), GUINT_TO_POINTER (entry + 1));
+  safeguard_book_name_entry (self, act, entry);
   if (self->funding->decision_by != NULL)
     safeguard_book_except_act (self, act, "paid-without-commitment", "before-commitment", "");
 

@@ -84,11 +84,10 @@ undo_entry (SafeguardBook *self, SafeguardFundAct *act, guint32 entry)
     ledger->balances[ledger->posting_accounts[i]] -= ledger->posting_pence[i];
   if (act->type == SAFEGUARD_FUND_CORRECTED)
     {
-      gpointer original = GUINT_TO_POINTER (ledger->heads[entry].corrects - 1);
+      guint32 original = ledger->heads[entry].corrects - 1;
 
-      *(gint64 *)g_hash_table_lookup (self->corrected, original) -= pence;
-      safeguard_book_follow_up (self, act, g_hash_table_lookup (self->entry_acts, original),
-                                -pence);
+      *(gint64 *)g_hash_table_lookup (self->corrected, GUINT_TO_POINTER (original)) -= pence;
+      safeguard_book_follow_up (self, act, safeguard_book_get_entry_act (self, original), -pence);
     }
   else
     safeguard_book_follow_up (self, act, act, -pence);

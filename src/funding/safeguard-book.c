@@ -175,8 +175,8 @@ safeguard_book_new (SafeguardFunding *funding)
   self->tallies = g_array_new (FALSE, TRUE, sizeof (SafeguardYearTally));
   self->cases_by_id = g_hash_table_new (g_str_hash, g_str_equal);
   self->commitments_by_id = g_hash_table_new (g_str_hash, g_str_equal);
-  self->entries = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  self->entry_acts = g_hash_table_new (NULL, NULL);
+  self->entries = g_hash_table_new (g_str_hash, g_str_equal);
+  self->entry_acts = g_ptr_array_new ();
   self->corrected = g_hash_table_new_full (NULL, NULL, NULL, g_free);
   self->reservations = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   self->acts = g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_fund_act_unref);
@@ -202,7 +202,7 @@ safeguard_book_free (SafeguardBook *self)
 
   for (guint i = 0; i < G_N_ELEMENTS (arrays); i++)
     g_array_unref (arrays[i]);
-  g_hash_table_unref (self->entry_acts);
+  g_ptr_array_unref (self->entry_acts);
   g_hash_table_unref (self->corrected);
   g_hash_table_unref (self->cases_by_id);
   g_hash_table_unref (self->commitments_by_id);
@@ -279,15 +279,36 @@ check_clause (const SafeguardBook *self, const SafeguardFundAct *act, GError **e
   return FALSE;
 }
 
+/* @entry is the ledger's newest. */
+static void
+add_entry_act (SafeguardBook *self, SafeguardFundAct *act, guint32 entry)
+{
+  if (self->entry_acts->len != entry)
+    g_ptr_array_set_size (self->entry_acts, (gint)entry);
+  g_ptr_array_add (self->entry_acts, act);
+}
+
+SafeguardFundAct *
+safeguard_book_get_entry_act (const SafeguardBook *self, guint32 entry)
+{
+  return entry < self->entry_acts->len ? self->entry_acts->pdata[entry] : NULL;
+}
+
+void
+safeguard_book_name_entry (SafeguardBook *self, SafeguardFundAct *act, guint32 entry)
+{
+  if (act->id != NULL)
+    g_hash_table_replace (self->entries, (gpointer)act->id, GUINT_TO_POINTER (entry + 1));
+  add_entry_act (self, act, entry);
+}
+
 void
 safeguard_book_remember (SafeguardBook *self,
                          SafeguardFundAct *act,
                          guint32 entry,
                          const char *clause)
 {
-  if (act->id != NULL)
-    g_hash_table_insert (self->entries, g_strdup (act->id), GUINT_TO_POINTER (entry + 1));
-  g_hash_table_insert (self->entry_acts, GUINT_TO_POINTER (entry), act);
+  safeguard_book_name_entry (self, act, entry);
   if (strcmp (clause, NO_CLAUSE) == 0)
     {
       g_autofree char *what = safeguard_fund_act_describe (act);
@@ -335,7 +356,7 @@ safeguard_book_move_too (
   guint32 entry;
 
   if (pence != 0 && safeguard_ledger_post (self->ledger, &head, postings, 2, &entry, NULL))
-    g_hash_table_insert (self->entry_acts, GUINT_TO_POINTER (entry), act);
+    add_entry_act (self, act, entry);
 }
 
 gboolean
@@ -545,12 +566,14 @@ count (SafeguardBook *self, const SafeguardFundAct *act)
       tally = &g_array_index (self->tallies, SafeguardYearTally, i - 1);
   if (tally == NULL)
     {
+      fresh.end = year != 0
+                      ? safeguard_day_number_to_instant (safeguard_financial_year_end (year) + 1)
+                      : G_MAXINT64;
       g_array_append_val (self->tallies, fresh);
       tally = &g_array_index (self->tallies, SafeguardYearTally, self->tallies->len - 1);
     }
   tally->n_generated += act->generated ? 1 : 0;
-  if (year != 0 && act->recorded != G_MININT64
-      && act->recorded >= safeguard_day_number_to_instant (safeguard_financial_year_end (year) + 1))
+  if (act->recorded >= tally->end)
     tally->n_late++;
   /* By when something is owed is a day that has not come yet. */
   if (act->type != SAFEGUARD_FUND_DUE)

@@ -6,52 +6,19 @@
 
 #include "safeguard-issue-private.h"
 
-/* The quarter of every day, worked out once: it is asked for with every entry. */
-static const guint16 *
-quarters_by_day (void)
-{
-  static gsize ready = 0;
-  static guint16 *table = NULL;
-
-  if (g_once_init_enter (&ready))
-    {
-      SafeguardDayNumber begin = safeguard_financial_year_begin (SAFEGUARD_LEDGER_FIRST_YEAR);
-      SafeguardDayNumber end = safeguard_financial_year_end (SAFEGUARD_LEDGER_LAST_YEAR);
-      guint16 *made = g_new (guint16, end - begin + 1);
-
-      for (SafeguardDayNumber day = begin; day <= end; day++)
-        {
-          guint year, month, of_month;
-
-          safeguard_day_number_to_ymd (day, &year, &month, &of_month);
-          made[day - begin]
-              = (guint16)((year - SAFEGUARD_LEDGER_FIRST_YEAR) * 4 + (month + 2) / 3 - 2);
-        }
-      table = made;
-      g_once_init_leave (&ready, 1);
-    }
-
-  return table;
-}
-
 gboolean
 safeguard_ledger_quarter_of (SafeguardDayNumber day, guint *quarter)
 {
-  static SafeguardDayNumber begin = 0;
-  static guint n_days = 0;
-  static const guint16 *table = NULL;
-  static gsize ready = 0;
+  guint year, month, of_month;
 
-  if (g_once_init_enter (&ready))
-    {
-      begin = safeguard_financial_year_begin (SAFEGUARD_LEDGER_FIRST_YEAR);
-      n_days = safeguard_financial_year_end (SAFEGUARD_LEDGER_LAST_YEAR) - begin + 1;
-      table = quarters_by_day ();
-      g_once_init_leave (&ready, 1);
-    }
-  if (G_UNLIKELY (day - begin >= n_days))
+  safeguard_day_number_to_ymd (day, &year, &month, &of_month);
+
+  /* January to March of the first year wraps round, like any earlier date. */
+  guint found = (year - SAFEGUARD_LEDGER_FIRST_YEAR) * 4 + (month + 2) / 3 - 2;
+
+  if (found >= safeguard_ledger_first_quarter (SAFEGUARD_LEDGER_LAST_YEAR + 1))
     return FALSE;
-  *quarter = table[day - begin];
+  *quarter = found;
 
   return TRUE;
 }

@@ -146,7 +146,7 @@ append_entry (const SafeguardBook *book, guint32 entry, SafeguardFundFormat form
 {
   SafeguardEntryHead head = safeguard_ledger_get_head (book->ledger, entry);
 
-  append_head (head.effective, g_hash_table_lookup (book->entry_acts, GUINT_TO_POINTER (entry)),
+  append_head (head.effective, safeguard_book_get_entry_act (book, entry),
                safeguard_ledger_get_clause (book->ledger, head.clause), format, text);
   for (guint i = 0; i < safeguard_ledger_get_n_postings (book->ledger, entry); i++)
     append_posting (book, safeguard_ledger_get_posting (book->ledger, entry, i), text);

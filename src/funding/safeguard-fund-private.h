@@ -90,8 +90,9 @@ typedef struct
   SafeguardFundType type;
   SafeguardMoment moment;
   gint64 recorded;
-  char *id; /* the event's id, or NULL */
-  char *by;
+  SafeguardEvent *event; /* which owns @id and @by */
+  const char *id;        /* or NULL */
+  const char *by;
   struct _SafeguardOrganisation *from; /* NULL if the event gives a contributor's id */
   int contributor;                     /* this and the next two are -1 for none */
   int heading;

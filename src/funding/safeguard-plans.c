@@ -145,8 +145,8 @@ static gboolean
 pays_commitment (const SafeguardBook *book, guint32 entry)
 {
   guint32 corrects = safeguard_ledger_get_head (book->ledger, entry).corrects;
-  const SafeguardFundAct *act = g_hash_table_lookup (
-      book->entry_acts, GUINT_TO_POINTER (corrects != 0 ? corrects - 1 : entry));
+  const SafeguardFundAct *act
+      = safeguard_book_get_entry_act (book, corrects != 0 ? corrects - 1 : entry);
 
   return act != NULL && act->type == SAFEGUARD_FUND_PAID && act->target != NULL;
 }

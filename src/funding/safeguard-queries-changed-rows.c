@@ -32,7 +32,7 @@ safeguard_book_index_rows (const SafeguardBook *self)
       SafeguardFundAct *act = self->acts->pdata[i];
 
       if (act->id != NULL && safeguard_book_get_row_amount (self, act) > 0)
-        g_hash_table_insert (rows, act->id, act);
+        g_hash_table_insert (rows, (gpointer)act->id, act);
     }
 
   return rows;

@@ -3,6 +3,7 @@
 
 #include "safeguard-list-private.h"
 #include "safeguard-record-danger-private.h"
+#include "safeguard-record-distinct-private.h"
 #include "safeguard-issue-remedy-private.h"
 
 /**
@@ -51,16 +52,31 @@ safeguard_record_init (SafeguardRecord *self)
 }
 
 static void
-add_event (SafeguardRecord *self, SafeguardEvent *event)
+index_id (SafeguardRecord *self, SafeguardEvent *event)
 {
   const char *id = safeguard_event_get_id (event);
 
-  g_ptr_array_add (self->events, g_object_ref (event));
-  if (id == NULL)
+  if (id != NULL)
+    g_hash_table_add (self->ids, (gpointer)id);
+}
+
+/* safeguard_record_append_distinct() leaves a record with events but no index. */
+static void
+ensure_index (SafeguardRecord *self)
+{
+  if (self->ids != NULL)
     return;
-  if (self->ids == NULL)
-    self->ids = g_hash_table_new (g_str_hash, g_str_equal);
-  g_hash_table_add (self->ids, (gpointer)id);
+  self->ids = g_hash_table_new (g_str_hash, g_str_equal);
+  for (guint i = 0; i < self->events->len; i++)
+    index_id (self, self->events->pdata[i]);
+}
+
+static void
+add_event (SafeguardRecord *self, SafeguardEvent *event)
+{
+  ensure_index (self);
+  index_id (self, event);
+  g_ptr_array_add (self->events, g_object_ref (event));
 }
 
 static void
@@ -75,6 +91,19 @@ say_where_events_are_listed (GError **error)
                      "The manual lists each handle's events, in reference/handle-events.md.", NULL);
 
   safeguard_error_set_remedy (error, remedy);
+}
+
+static gboolean
+check_event (SafeguardRecord *self, SafeguardEvent *event, GError **error)
+{
+  SafeguardRecordClass *klass
+      = G_TYPE_INSTANCE_GET_CLASS (self, SAFEGUARD_TYPE_RECORD, SafeguardRecordClass);
+
+  if (klass->accepts_event == NULL || klass->accepts_event (self, event, error))
+    return TRUE;
+  say_where_events_are_listed (error);
+
+  return safeguard_record_reject_event (self, event, error);
 }
 
 /**
@@ -118,12 +147,20 @@ safeguard_record_append (SafeguardRecord *self, SafeguardEvent *event, GError **
       return safeguard_record_reject_event (self, event, error);
     }
 
-  if (klass->accepts_event != NULL && !klass->accepts_event (self, event, error))
-    {
-      say_where_events_are_listed (error);
-      return safeguard_record_reject_event (self, event, error);
-    }
+  if (!check_event (self, event, error))
+    return FALSE;
   add_event (self, event);
+
+  return TRUE;
+}
+
+gboolean
+safeguard_record_append_distinct (SafeguardRecord *self, SafeguardEvent *event, GError **error)
+{
+  if (!check_event (self, event, error))
+    return FALSE;
+  g_clear_pointer (&self->ids, g_hash_table_unref);
+  g_ptr_array_add (self->events, g_object_ref (event));
 
   return TRUE;
 }
@@ -253,7 +290,11 @@ safeguard_record_get_n_events (SafeguardRecord *self)
 gboolean
 safeguard_record_has_id (SafeguardRecord *self, const char *id)
 {
-  return self->ids != NULL && g_hash_table_contains (self->ids, id);
+  if (self->events->len == 0)
+    return FALSE;
+  ensure_index (self);
+
+  return g_hash_table_contains (self->ids, id);
 }
 
 SafeguardEvent *

@@ -228,7 +228,7 @@ add_if_moved (const SafeguardFundRuling *statement,
       move.ids = g_ptr_array_new ();
       g_array_append_val (moves, move);
     }
-  g_ptr_array_add (g_array_index (moves, Move, i).ids, act->id);
+  g_ptr_array_add (g_array_index (moves, Move, i).ids, (gpointer)act->id);
 }
 
 /* @accounts keeps the contributor for each name, because finding one takes a while. */

@@ -13,7 +13,7 @@ find_original (const SafeguardBook *book, guint32 number)
   for (guint32 earlier; (earlier = safeguard_ledger_get_head (book->ledger, number).corrects) != 0;)
     number = earlier - 1;
 
-  return g_hash_table_lookup (book->entry_acts, GUINT_TO_POINTER (number));
+  return safeguard_book_get_entry_act (book, number);
 }
 
 static const char *
