@@ -31,8 +31,8 @@ typedef struct
 
 typedef struct
 {
-  GHashTable *exact;      /* "paramedics" and "paramedic" differ */
-  GHashTable *normalised; /* the first entry with the same words */
+  GHashTable *exact;    /* "paramedics" and "paramedic" differ */
+  GPtrArray *spellings; /* its keys, in order */
 } Index;
 
 /* --- words */
@@ -71,14 +71,11 @@ add_spelling (Index *index, const Entry *entry, const char *text, const char *en
       return;
     }
 
-  g_autofree char *words = safeguard_tokens_normalise (whole);
-
   said = g_new (Said, 1);
   *said = (Said){
       {get_first_id (entry->ids), get_first_id (entry->works_for)}, entry, NULL, *text == '*'};
+  g_ptr_array_add (index->spellings, whole);
   g_hash_table_insert (index->exact, g_steal_pointer (&whole), said);
-  if (!g_hash_table_contains (index->normalised, words))
-    g_hash_table_insert (index->normalised, g_steal_pointer (&words), said);
 }
 
 /* Many hold one post: "social workers". */
@@ -87,8 +84,7 @@ index_entries (gpointer data)
 {
   Index *index = g_new (Index, 1);
 
-  *index = (Index){g_hash_table_new (g_str_hash, g_str_equal),
-                   g_hash_table_new (g_str_hash, g_str_equal)};
+  *index = (Index){g_hash_table_new (g_str_hash, g_str_equal), g_ptr_array_new ()};
   for (guint i = 0; i < G_N_ELEMENTS (entries); i++)
     {
       g_auto (GStrv) all = g_strsplit (entries[i].said, "|", -1);
@@ -112,6 +108,25 @@ get_index (void)
   return g_once (&once, index_entries, NULL);
 }
 
+/* From normalised words to the first entry that has them. An exact name does not need this. */
+static gpointer
+index_words (gpointer data)
+{
+  const Index *index = get_index ();
+  GHashTable *table = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < index->spellings->len; i++)
+    {
+      g_autofree char *words = safeguard_tokens_normalise (index->spellings->pdata[i]);
+
+      if (!g_hash_table_contains (table, words))
+        g_hash_table_insert (table, g_steal_pointer (&words),
+                             g_hash_table_lookup (index->exact, index->spellings->pdata[i]));
+    }
+
+  return table;
+}
+
 const SafeguardCommonName *
 safeguard_common_names_find (const char *said)
 {
@@ -123,9 +138,10 @@ safeguard_common_names_find (const char *said)
 const SafeguardCommonName *
 safeguard_common_names_find_words (const GPtrArray *words)
 {
+  static GOnce once = G_ONCE_INIT;
   g_autofree char *joined = safeguard_tokens_join (words);
 
-  return g_hash_table_lookup (get_index ()->normalised, joined);
+  return g_hash_table_lookup (g_once (&once, index_words, NULL), joined);
 }
 
 const SafeguardCommonName *

@@ -189,13 +189,16 @@ test_bundled (void)
       safeguard_packs_get_resource (), "/org/safeguard/packs", G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
 
   g_assert_cmpuint (g_strv_length (names), >, 10);
-  /* And the list of authorities, four files of the model and ten of defaults. */
-  g_assert_cmpuint (g_strv_length (names) + 15, ==, g_variant_n_children (images));
+  /* And the list of authorities, four files of the model and 13 of defaults. */
+  g_assert_cmpuint (g_strv_length (names) + 18, ==, g_variant_n_children (images));
   for (guint i = 0; names[i] != NULL; i++)
     check_bundled (images, "packs", names[i]);
   check_bundled (images, "authorities", "england.yaml");
   check_bundled (images, "models", "model-2026.yaml");
   check_bundled (images, "defaults", "england-casework.yaml");
+  check_bundled (images, "defaults", "entry-names.yaml");
+  check_bundled (images, "defaults", "form-groups.yaml");
+  check_bundled (images, "defaults", "other-names.yaml");
   check_bundled (images, "defaults", "incident-casework.yaml");
   check_bundled (images, "defaults", "record-documents.yaml");
   check_bundled (images, "defaults", "subject-handles.yaml");
