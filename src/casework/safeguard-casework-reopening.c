@@ -9,6 +9,7 @@ safeguard_casework_resume_task (SafeguardCasework *self, SafeguardCaseTask *task
     g_queue_unlink (&task->queue->dropped, &task->link);
   g_queue_push_tail_link (&task->queue->tasks, &task->link);
   self->n_resumed++;
+  safeguard_casework_note_progress (self, task->report);
   task->ended_by = NULL;
   task->is_dropped = task->is_drifting = FALSE;
   if (task->report == NULL || !task->step->is_response)

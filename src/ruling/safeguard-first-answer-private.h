@@ -53,6 +53,10 @@ SafeguardFirstAnswer *safeguard_first_answer_ref (SafeguardFirstAnswer *self);
 void safeguard_first_answer_unref (gpointer self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardFirstAnswer, safeguard_first_answer_unref)
 
+/* Whether two answers, or two of their steps, say the same in every way. */
+gboolean safeguard_first_answer_equal (const SafeguardFirstAnswer *a,
+                                       const SafeguardFirstAnswer *b);
+gboolean safeguard_asked_step_equal (const SafeguardAskedStep *a, const SafeguardAskedStep *b);
 /* The step @id, or one that does the same job. Returns NULL if there is none. */
 const SafeguardAskedStep *safeguard_first_answer_find (const SafeguardFirstAnswer *self,
                                                        const char *id);

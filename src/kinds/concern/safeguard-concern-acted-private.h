@@ -13,6 +13,11 @@ gboolean safeguard_worry_was_acted_on (const SafeguardConcernFile *file,
                                        const SafeguardWorry *worry,
                                        const GPtrArray *actions,
                                        const SafeguardConcernEntry *answer);
+/* When the first such action was entered, or @limit if there was none before that. */
+guint safeguard_worry_find_action (const SafeguardConcernFile *file,
+                                   const SafeguardWorry *worry,
+                                   const GPtrArray *actions,
+                                   guint limit);
 /* The entry that a value of `covers` names, or NULL. */
 SafeguardConcernEntry *safeguard_concern_find_covered (const SafeguardConcernFile *file,
                                                        const SafeguardNode *id);

@@ -97,16 +97,14 @@ find_first_after (const GPtrArray *actions, const SafeguardWorry *worry)
   return first;
 }
 
-gboolean
-safeguard_worry_was_acted_on (const SafeguardConcernFile *file,
-                              const SafeguardWorry *worry,
-                              const GPtrArray *actions,
-                              const SafeguardConcernEntry *answer)
+guint
+safeguard_worry_find_action (const SafeguardConcernFile *file,
+                             const SafeguardWorry *worry,
+                             const GPtrArray *actions,
+                             guint limit)
 {
-  guint limit = answer != NULL ? answer->entry.entered : G_MAXUINT;
-
   if (actions == NULL)
-    return FALSE;
+    return limit;
   for (guint i = find_first_after (actions, worry); i < actions->len; i++)
     {
       const SafeguardCaseEntry *action = actions->pdata[i];
@@ -115,7 +113,18 @@ safeguard_worry_was_acted_on (const SafeguardConcernFile *file,
         break;
       if (safeguard_case_entry_covers (action, &worry->report)
           && !names_only_others (file, action, worry))
-        return TRUE;
+        return action->entered;
     }
-  return FALSE;
+  return limit;
+}
+
+gboolean
+safeguard_worry_was_acted_on (const SafeguardConcernFile *file,
+                              const SafeguardWorry *worry,
+                              const GPtrArray *actions,
+                              const SafeguardConcernEntry *answer)
+{
+  guint limit = answer != NULL ? answer->entry.entered : G_MAXUINT;
+
+  return safeguard_worry_find_action (file, worry, actions, limit) < limit;
 }

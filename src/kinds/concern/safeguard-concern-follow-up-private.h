@@ -15,13 +15,20 @@ safeguard_worry_is_broad_judgement (const SafeguardWorry *worry)
 gboolean safeguard_concern_is_follow_up (const SafeguardConcernFile *file,
                                          const SafeguardConcernEntry *entry,
                                          const SafeguardWorry *worry);
-/* Sets the entry's `is_routine`. Call it before its answers are applied. */
-void safeguard_concern_check_routine (SafeguardConcernFile *file, SafeguardConcernEntry *entry);
-/* The position of the first worry that the routine form @entry may change with its "no" to @fact.
- */
-guint safeguard_concern_skip_unaffected (SafeguardConcernFile *file,
-                                         const SafeguardConcernEntry *entry,
-                                         guint fact);
+
+/* Which earlier days' reports of harm can be affected by a form's "no" to another question. */
+typedef enum
+{
+  SAFEGUARD_REACHES_ANY,
+  SAFEGUARD_REACHES_OPEN,   /* those that have had no response */
+  SAFEGUARD_REACHES_UNSENT, /* the same, until social care has them */
+  SAFEGUARD_REACHES_NONE,
+} SafeguardFormReach;
+
+SafeguardFormReach safeguard_concern_find_reach (const SafeguardConcernFile *file,
+                                                 const SafeguardConcernEntry *entry);
+/* Returns FALSE only if @worry is in a group, and such a "no" would do no more than revise it. */
+gboolean safeguard_worry_is_in_reach (const SafeguardWorry *worry, SafeguardFormReach reach);
 /* Makes later answers look at @worry again. Call it whenever a worry is added or changes. */
 void safeguard_worry_note_change (SafeguardConcernFile *file, SafeguardWorry *worry);
 /* Remembers that @entry's "no" to @fact did not count for @worry, unless it is on a routine form or

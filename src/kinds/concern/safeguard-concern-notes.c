@@ -95,7 +95,7 @@ set_answer (SafeguardConcernFile *file, SafeguardWorry *worry, const SafeguardNo
     {
       safeguard_concern_set_truth (worry->details.facts, fact, SAFEGUARD_TRUTH_PRESENT);
       if (fact != SAFEGUARD_NO_FACT)
-        file->n_answered[fact] = 0;
+        file->n_denied[fact] = 0;
     }
 }
 

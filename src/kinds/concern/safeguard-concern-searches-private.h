@@ -12,7 +12,7 @@ typedef gboolean (*SafeguardWorryTest) (SafeguardConcernFile *file,
                                         guint fact);
 
 /* The position of the first worry that passes, from @from and before @end, or @end if none does.
- * @end must not be more than the number of worries. */
+ * It leaves out the followers in a group. @end must not be more than the number of worries. */
 guint safeguard_concern_find_next_worry (
     SafeguardConcernFile *file, SafeguardWorryTest test, guint fact, guint from, guint end);
 /* The position of the last worry that passes, or the number of worries if none does. */

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-concern-searches-private.h"
 
+#include "safeguard-concern-groups-private.h"
+
 #include <string.h>
 
 #define WORD_BITS 64
@@ -109,7 +111,11 @@ safeguard_concern_find_next_worry (
           continue;
         }
       i += (guint)__builtin_ctzll (untested);
-      if (i < end && try_worry (search, file, fact, i))
+      if (i >= end)
+        break;
+      if (safeguard_worry_is_follower (file->worries->pdata[i]))
+        search->failed[i / WORD_BITS] |= get_bit (i);
+      else if (try_worry (search, file, fact, i))
         return i;
     }
   return end;

@@ -1,0 +1,346 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-concern-groups-private.h"
+
+#include "safeguard-concern-acted-private.h"
+#include "safeguard-concern-follow-up-private.h"
+#include "safeguard-concern-searches-private.h"
+
+/* How many times answers look at a worry before any are grouped. */
+#define MIN_VISITS 200
+
+struct _SafeguardWorryGroups
+{
+  GHashTable *by_key;
+  GPtrArray *seekers; /* the worries that may now be able to join a group */
+  /* For each position in the order of reading: when the first of the entries from that day on was
+   * entered. */
+  guint *first_entered;
+};
+
+/* --- leaving */
+
+void
+safeguard_worry_seek_group (SafeguardConcernFile *file, SafeguardWorry *worry)
+{
+  if (file->groups == NULL || worry->seeks_group)
+    return;
+  worry->seeks_group = TRUE;
+  g_ptr_array_add (file->groups->seekers, worry);
+}
+
+static void
+remove_key (SafeguardConcernFile *file, SafeguardWorryGroup *group)
+{
+  if (group->key != NULL)
+    g_hash_table_remove (file->groups->by_key, g_steal_pointer (&group->key));
+}
+
+static void
+free_group (SafeguardConcernFile *file, SafeguardWorryGroup *group)
+{
+  remove_key (file, group);
+  g_sequence_free (group->members);
+  g_free (group);
+}
+
+static SafeguardWorry *
+get_first (const SafeguardWorryGroup *group)
+{
+  return g_sequence_get (g_sequence_get_begin_iter (group->members));
+}
+
+static SafeguardWorry *
+get_last (const SafeguardWorryGroup *group)
+{
+  return g_sequence_get (g_sequence_iter_prev (g_sequence_get_end_iter (group->members)));
+}
+
+/* Gives a follower what its leader has taken for it, so that it can take answers itself. */
+static void
+catch_up (SafeguardConcernFile *file, SafeguardWorry *follower, const SafeguardWorry *leader)
+{
+  g_clear_pointer (&follower->unused, safeguard_facts_free);
+  if (leader->unused != NULL)
+    follower->unused = safeguard_facts_copy (leader->unused);
+  follower->report.meaning.answer = leader->report.meaning.answer;
+  if (leader->is_changed)
+    safeguard_worry_mark_changed (file, follower, leader->first_change);
+  safeguard_concern_retest_worry (file, follower);
+  safeguard_worry_seek_group (file, follower);
+}
+
+void
+safeguard_worry_leave_group (SafeguardConcernFile *file, SafeguardWorry *worry)
+{
+  SafeguardWorryGroup *group = g_steal_pointer (&worry->group);
+
+  if (group == NULL)
+    return;
+  g_sequence_remove (g_steal_pointer (&worry->place));
+  safeguard_concern_retest_worry (file, worry);
+  safeguard_worry_seek_group (file, worry);
+  if (g_sequence_is_empty (group->members))
+    {
+      free_group (file, group);
+      return;
+    }
+  worry->details.facts = safeguard_facts_copy (worry->details.facts);
+  if (worry != group->leader)
+    catch_up (file, worry, group->leader);
+  else
+    {
+      group->leader = get_first (group);
+      catch_up (file, group->leader, worry);
+    }
+}
+
+void
+safeguard_worry_split_group (SafeguardConcernFile *file,
+                             const SafeguardWorry *worry,
+                             guint position,
+                             SafeguardDayNumber day)
+{
+  SafeguardWorry *last;
+
+  while (worry->group != NULL && (last = get_last (worry->group)) != worry
+         && (last->position >= position || last->entry->entry.at.day >= day))
+    safeguard_worry_leave_group (file, last);
+}
+
+void
+safeguard_worry_break_up_group (SafeguardConcernFile *file, SafeguardWorry *worry)
+{
+  SafeguardWorry *leader = worry->group != NULL ? worry->group->leader : worry;
+
+  safeguard_worry_split_group (file, leader, 0, 0);
+  safeguard_worry_leave_group (file, leader);
+}
+
+/* --- joining */
+
+/* The answer that @worry would get if it were read again, or NULL if its meaning would be new. */
+static SafeguardFirstAnswer *
+find_same_answer (SafeguardConcernFile *file, const SafeguardWorry *worry)
+{
+  SafeguardReportMeaning meaning = safeguard_worry_read_again (file, worry);
+
+  return safeguard_case_report_means (&worry->report, meaning) ? meaning.answer : NULL;
+}
+
+gboolean
+safeguard_worry_refresh_group (SafeguardConcernFile *file, SafeguardWorry *leader)
+{
+  SafeguardFirstAnswer *answer = find_same_answer (file, leader);
+
+  if (answer == NULL)
+    return FALSE;
+  leader->report.meaning.answer = answer;
+  remove_key (file, leader->group);
+  safeguard_worry_seek_group (file, leader);
+  return TRUE;
+}
+
+/* When the first of @actions on @worry was entered, or 0 if that was before every entry to come. */
+static guint
+find_action (const SafeguardConcernFile *file,
+             const SafeguardWorry *worry,
+             const GPtrArray *actions)
+{
+  guint entered = safeguard_worry_find_action (file, worry, actions, G_MAXUINT);
+
+  return entered < file->groups->first_entered[file->casework->entry->position] ? 0 : entered;
+}
+
+/* Everything about @worry that a later day's answer, or reading it again, depends on. Only reports
+ * with the same details share an @answer. (transfer full) */
+static GBytes *
+make_key (const SafeguardConcernFile *file,
+          const SafeguardWorry *worry,
+          const SafeguardFirstAnswer *answer)
+{
+  const SafeguardCaseReport *report = &worry->report;
+  const char *role
+      = safeguard_concern_read_role (file, worry->entry->entry.event, SAFEGUARD_FACT_REPORTER);
+  const gsize values[] = {(gsize)answer,
+                          report->meaning.severity,
+                          report->meaning.flags,
+                          safeguard_worry_rate_signs (worry),
+                          (gsize)safeguard_case_report_is_history (report),
+                          safeguard_case_report_find_response (report) != NULL,
+                          find_action (file, worry, file->actions),
+                          find_action (file, worry, file->acceptances),
+                          (gsize)safeguard_concern_entry_is_by_outsider (file, worry->entry),
+                          (gsize)worry->is_reviewed,
+                          (gsize)worry->has_implied_sign};
+  GString *key = g_string_new_len ((const char *)values, sizeof values);
+
+  g_string_append (key, role != NULL ? role : "");
+  g_string_append_c (key, '\0');
+  if (worry->unused != NULL)
+    g_string_append_len (key, (const char *)safeguard_facts_peek_words (worry->unused),
+                         safeguard_vocabulary_get_n_words (file->thresholds->vocabulary)
+                             * sizeof (guint64));
+  return g_string_free_to_bytes (key);
+}
+
+static int
+compare_positions (gconstpointer a, gconstpointer b, gpointer data)
+{
+  guint one = ((const SafeguardWorry *)a)->position, other = ((const SafeguardWorry *)b)->position;
+
+  return (one > other) - (one < other);
+}
+
+static void
+add_member (SafeguardWorryGroup *group, SafeguardWorry *worry)
+{
+  worry->group = group;
+  worry->place = g_sequence_insert_sorted (group->members, worry, compare_positions, NULL);
+  worry->details.facts = group->leader->details.facts;
+  if (worry->position < group->leader->position)
+    group->leader = worry;
+}
+
+/* Moves the smaller group into the larger, and returns that. */
+static SafeguardWorryGroup *
+merge (SafeguardConcernFile *file, SafeguardWorryGroup *one, SafeguardWorryGroup *other)
+{
+  if (g_sequence_get_length (one->members) < g_sequence_get_length (other->members))
+    return merge (file, other, one);
+  safeguard_facts_free (other->leader->details.facts);
+  for (GSequenceIter *place = g_sequence_get_begin_iter (other->members);
+       !g_sequence_iter_is_end (place); place = g_sequence_iter_next (place))
+    add_member (one, g_sequence_get (place));
+  free_group (file, other);
+  return one;
+}
+
+/* Takes @key. */
+static void
+join (SafeguardConcernFile *file, SafeguardWorry *worry, GBytes *key)
+{
+  SafeguardWorryGroup *group = worry->group;
+  SafeguardWorryGroup *alike = g_hash_table_lookup (file->groups->by_key, key);
+
+  if (group == NULL && alike != NULL)
+    {
+      safeguard_facts_free (worry->details.facts);
+      add_member (group = alike, worry);
+    }
+  else if (group == NULL)
+    {
+      group = g_new0 (SafeguardWorryGroup, 1);
+      *group = (SafeguardWorryGroup){worry, g_sequence_new (NULL)};
+      add_member (group, worry);
+    }
+  else if (alike != NULL)
+    group = merge (file, group, alike);
+  if (group->key == NULL)
+    g_hash_table_insert (file->groups->by_key, group->key = key, group);
+  else
+    g_bytes_unref (key);
+}
+
+/* An answer can change the duty in a judgement, which the members would not share. */
+static gboolean
+can_join (SafeguardConcernFile *file, const SafeguardWorry *worry)
+{
+  return worry->details.facts != NULL && !safeguard_worry_is_broad_judgement (worry)
+         && g_strcmp0 (worry->details.duty, SAFEGUARD_DUTY_PROTECTION) != 0
+         && safeguard_casework_is_steady (file->casework, &worry->report);
+}
+
+static void
+place_worry (SafeguardConcernFile *file, SafeguardWorry *worry)
+{
+  if (worry->group != NULL ? worry->group->key != NULL || worry->group->leader != worry
+                           : !can_join (file, worry))
+    return;
+
+  const SafeguardFirstAnswer *answer
+      = worry->group != NULL ? worry->report.meaning.answer : find_same_answer (file, worry);
+
+  if (answer != NULL)
+    join (file, worry, make_key (file, worry, answer));
+}
+
+/* Whether every entry from the current one on covers @worry, and is on a later day. */
+static gboolean
+is_past (const SafeguardConcernFile *file, const SafeguardWorry *worry)
+{
+  const SafeguardCaseEntry *entry = file->casework->entry;
+
+  return worry->entry->entry.at.day < entry->at.day
+         && worry->report.entered < file->groups->first_entered[entry->position];
+}
+
+/* A day's entries can still change places, so they all get the same number. (transfer full) */
+static guint *
+list_first_entered (const GPtrArray *entries)
+{
+  SafeguardCaseEntry **all = (SafeguardCaseEntry **)entries->pdata;
+  guint *first = g_new (guint, entries->len), lowest = G_MAXUINT;
+
+  for (guint i = entries->len; i-- > 0;)
+    first[i] = lowest = MIN (lowest, all[i]->entered);
+  for (guint i = 1; i < entries->len; i++)
+    if (all[i]->at.day == all[i - 1]->at.day)
+      first[i] = first[i - 1];
+  return first;
+}
+
+static void
+start_grouping (SafeguardConcernFile *file)
+{
+  file->groups = g_new (SafeguardWorryGroups, 1);
+  *file->groups = (SafeguardWorryGroups){
+      g_hash_table_new_full (g_bytes_hash, g_bytes_equal, (GDestroyNotify)g_bytes_unref, NULL),
+      g_ptr_array_new (), list_first_entered (file->casework->entries)};
+  file->casework->progressed = g_ptr_array_new ();
+  for (guint i = 0; i < file->worries->len; i++)
+    safeguard_worry_seek_group (file, file->worries->pdata[i]);
+}
+
+void
+safeguard_concern_update_groups (SafeguardConcernFile *file)
+{
+  if (file->n_visits < MIN_VISITS)
+    return;
+  if (file->groups == NULL)
+    start_grouping (file);
+
+  GPtrArray *progressed = file->casework->progressed, *seekers = file->groups->seekers;
+  guint n_waiting = 0;
+
+  for (guint i = 0; i < progressed->len; i++)
+    {
+      safeguard_worry_leave_group (file, progressed->pdata[i]);
+      safeguard_worry_seek_group (file, progressed->pdata[i]);
+    }
+  g_ptr_array_set_size (progressed, 0);
+  for (guint i = 0; i < seekers->len; i++)
+    {
+      SafeguardWorry *worry = seekers->pdata[i];
+
+      worry->seeks_group = !is_past (file, worry);
+      if (worry->seeks_group)
+        seekers->pdata[n_waiting++] = worry;
+      else
+        place_worry (file, worry);
+    }
+  g_ptr_array_set_size (seekers, (int)n_waiting);
+}
+
+void
+safeguard_concern_clear_groups (SafeguardConcernFile *file)
+{
+  if (file->groups == NULL)
+    return;
+  for (guint i = 0; i < file->worries->len; i++)
+    safeguard_worry_break_up_group (file, file->worries->pdata[i]);
+  g_hash_table_unref (file->groups->by_key);
+  g_ptr_array_unref (file->groups->seekers);
+  g_free (file->groups->first_entered);
+  g_clear_pointer (&file->groups, g_free);
+  g_clear_pointer (&file->casework->progressed, g_ptr_array_unref);
+}
