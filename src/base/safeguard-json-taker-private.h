@@ -14,6 +14,8 @@ typedef struct
   void (*value) (gpointer data, const char *text, gboolean quoted);
   /* NULL means the library's own words. */
   SafeguardWriteHint write_hint;
+  /* Whether to write a list of objects as the next member. NULL wants them all. */
+  gboolean (*wants_list) (gpointer data, const char *name);
 } SafeguardJsonTaker;
 
 /* Has no text. */

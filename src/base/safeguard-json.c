@@ -722,6 +722,9 @@ safeguard_json_add_items (SafeguardJson *self,
                           GPtrArray *items,
                           SafeguardWriteItem write)
 {
+  if (self->taker != NULL && self->taker->wants_list != NULL
+      && !self->taker->wants_list (self->data, name))
+    return;
   safeguard_json_begin_list (self, name);
   for (guint i = 0; items != NULL && i < items->len; i++)
     write (g_ptr_array_index (items, i), self);

@@ -23,7 +23,7 @@ SafeguardDocument *safeguard_document_begin_image (const char *name,
                                                    const char *const *sections);
 /* Completes a section. Most bundled packs never need this, and the rest need only a few
  * sections. */
-void safeguard_document_complete_section (SafeguardDocument *self, const char *key);
+void safeguard_document_complete_section (SafeguardDocument *self, const SafeguardNode *section);
 void safeguard_document_complete (SafeguardDocument *self);
 
 /* FALSE if no map in the document has the key "off"; TRUE if one may. */

@@ -285,9 +285,9 @@ safeguard_document_begin_image (const char *name,
   return document;
 }
 
-/* @key: NULL for every section */
+/* @only is NULL for every section. */
 static void
-complete (SafeguardDocument *self, const char *key)
+complete (SafeguardDocument *self, const SafeguardNode *only)
 {
   Source source = {0};
   guint i = 0;
@@ -296,7 +296,7 @@ complete (SafeguardDocument *self, const char *key)
     {
       gsize *filled = &self->sections[i++];
 
-      if (key != NULL && g_strcmp0 (section->key, key) != 0)
+      if (only != NULL && section != only)
         continue;
       if (g_once_init_enter (filled))
         {
@@ -304,17 +304,17 @@ complete (SafeguardDocument *self, const char *key)
             open_source (self->image, &source);
           g_once_init_leave (filled, fill_section (self, &source, i));
         }
-      if (key != NULL)
+      if (only != NULL)
         return;
     }
 }
 
 void
-safeguard_document_complete_section (SafeguardDocument *self, const char *key)
+safeguard_document_complete_section (SafeguardDocument *self, const SafeguardNode *section)
 {
-  safeguard_document_parse_deferred (self, key);
+  safeguard_document_parse_deferred (self, section->key);
   if (self->image != NULL && !g_atomic_pointer_get (&self->completed))
-    complete (self, key);
+    complete (self, section);
 }
 
 void
