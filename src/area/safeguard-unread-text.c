@@ -150,12 +150,14 @@ may_be_text (const SafeguardNode *value)
 static const Place *
 find_unread (Reader *self, SafeguardEvent *event, const SafeguardNode *value)
 {
-  const Place *place
-      = self->error == NULL && may_be_text (value) ? find_place (self, event, value->key) : NULL;
-
-  if (place == NULL || place->when == READ_NEVER
+  if (self->error != NULL || !may_be_text (value)
       || safeguard_text_reading_peek_name (event, value->key) != NULL
       || g_str_equal (value->text, SAFEGUARD_ERASED_TEXT))
+    return NULL;
+
+  const Place *place = find_place (self, event, value->key);
+
+  if (place == NULL || place->when == READ_NEVER)
     return NULL;
   if (place->when == READ_PROSE)
     return safeguard_text_reading_is_reference (value) ? NULL : place;
