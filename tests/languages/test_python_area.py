@@ -135,6 +135,13 @@ class AreaTest(unittest.TestCase):
         for item, whole in zip(items, pickle.loads(pickle.dumps(items))):
             self.assertEqual((dict(item), repr(item)), (dict(whole), repr(whole)))
 
+    def test_the_types_of_event_are_those_that_have_a_schema(self):
+        for record in incident(), fund(30), AREA.create('concern'):
+            stored = json.loads(record.to_json())
+            answer = safeguard.Door().ask('record-describe', input=stored, policy='leeds', now=NOW)
+            self.assertIn('note', answer['schemas'])
+            self.assertEqual(record.list_event_types(), list(answer['schemas']))
+
     def test_results_do_not_push_out_a_kept_record(self):
         door = safeguard.Door()
 
