@@ -30,7 +30,8 @@ LONG_RECORD = {**RECORD, 'events': [{'type': 'child-seen', 'at': '2026-12-01'}] 
 def make_slow_list():
     """A calendar evaluates a record again for each entry that is out of order."""
     events = [{'type': 'referral-received', 'at': f'2026-{11 - n // 28:02}-{28 - n % 28:02}'} for n in range(50)]
-    return {'now': NOW, 'icalendar': True, 'records': [{**RECORD, 'id': f'c-{n}', 'events': events} for n in range(400)]}
+    records = [{**RECORD, 'id': f'c-{n}', 'events': events} for n in range(1000)]
+    return {'now': NOW, 'icalendar': True, 'records': records}
 
 
 def receive(link):
