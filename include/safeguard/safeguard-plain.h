@@ -33,7 +33,7 @@ extern "C"
    */
   SAFEGUARD_PLAIN int64_t safeguard_plain_open (const char *packs);
 
-  /* The same with the published packs of one @version, such as "2026.12.23", and no newer ones; 0
+  /* The same with the published packs of one @version, such as "2026.12.26", and no newer ones; 0
    * too if that version is not held. With NULL it is safeguard_plain_open(), which takes the
    * version from the variable SAFEGUARD_PACKS_VERSION, if that is set. Since 1.2. */
   SAFEGUARD_PLAIN int64_t safeguard_plain_open_pinned (const char *packs, const char *version);

@@ -34,7 +34,7 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Compared, compared_clear)
 static SafeguardDayNumber
 day_of (const char *version)
 {
-  g_autofree char *iso = g_strdelimit (g_strndup (version, strlen ("2026.12.23")), ".", '-');
+  g_autofree char *iso = g_strdelimit (g_strndup (version, strlen ("2026.12.26")), ".", '-');
   SafeguardDayNumber day = 0;
 
   return safeguard_day_number_parse (iso, NULL, &day, NULL) ? day : 0;

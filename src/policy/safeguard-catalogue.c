@@ -551,7 +551,7 @@ safeguard_catalogue_new_installed (const char *const *paths,
  * @self: a catalogue
  *
  * Gets the version of the packs that answer: the day that they are of, such as
- * "2026.12.23". Where packs of several versions are held together, as those of an
+ * "2026.12.26". Where packs of several versions are held together, as those of an
  * installed package and some of the library, the versions are joined by "+", the
  * newest first. "+own" ends it where packs or overlays of your own are among them.
  * Each answer of a [class@Door] has it as `packs_version`.

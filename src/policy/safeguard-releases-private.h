@@ -3,7 +3,7 @@
 
 #include <safeguard/safeguard.h>
 
-/* The library keeps the packs of each release. A version is a date such as "2026.12.23", so
+/* The library keeps the packs of each release. A version is a date such as "2026.12.26", so
  * versions can be compared as strings. */
 
 /* The environment variable that pins the packs. */

@@ -90,31 +90,33 @@ safeguard_releases_list (void)
   return (const char *const *)versions;
 }
 
+/* Adds a file's text to @packs, unless that has a later one. */
 static gboolean
-unpack_one (zip_t *zip, zip_uint64_t index, SafeguardReleasePackFunc func, gpointer data)
+unpack_one (zip_t *zip, zip_uint64_t index, GTree *packs)
 {
   zip_stat_t about;
-  zip_file_t *file
-      = zip_stat_index (zip, index, 0, &about) == 0 ? zip_fopen_index (zip, index, 0) : NULL;
+
+  if (zip_stat_index (zip, index, 0, &about) != 0)
+    return FALSE;
+  if (g_tree_lookup (packs, about.name) != NULL)
+    return TRUE;
+
+  zip_file_t *file = zip_fopen_index (zip, index, 0);
 
   if (file == NULL)
     return FALSE;
 
-  g_autofree char *text = g_malloc0 ((gsize)about.size + 1);
+  char *text = g_malloc0 ((gsize)about.size + 1);
   gboolean is_whole = zip_fread (file, text, about.size) == (zip_int64_t)about.size;
 
   zip_fclose (file);
-  if (is_whole)
-    func (about.name, text, (gsize)about.size, data);
+  g_tree_insert (packs, g_strdup (about.name), text);
 
   return is_whole;
 }
 
-gboolean
-safeguard_releases_unpack (const char *version,
-                           SafeguardReleasePackFunc func,
-                           gpointer data,
-                           GError **error)
+static gboolean
+unpack_archive (const char *version, GTree *packs)
 {
   g_autofree char *path = g_strconcat (KEPT "/", version, NULL);
   g_autoptr (GBytes) bytes = find_kept (path);
@@ -122,14 +124,48 @@ safeguard_releases_unpack (const char *version,
   gboolean good = zip != NULL;
 
   for (zip_int64_t i = 0; good && i < zip_get_num_entries (zip, 0); i++)
-    good = unpack_one (zip, (zip_uint64_t)i, func, data);
+    good = unpack_one (zip, (zip_uint64_t)i, packs);
   if (zip != NULL)
     zip_discard (zip);
-  if (!good)
-    safeguard_error_set (error, SAFEGUARD_ERROR_FILE_UNREADABLE, NULL, NULL,
-                         "version %s of the packs cannot be extracted from the library", version);
 
   return good;
+}
+
+static int
+compare_names (gconstpointer a, gconstpointer b, gpointer unused)
+{
+  return strcmp (a, b);
+}
+
+/* An archive has only the files that differ from the release before it. An empty file means that a
+ * pack was removed. */
+gboolean
+safeguard_releases_unpack (const char *version,
+                           SafeguardReleasePackFunc func,
+                           gpointer data,
+                           GError **error)
+{
+  const char *const *versions = safeguard_releases_list ();
+  g_autoptr (GTree) packs = g_tree_new_full (compare_names, NULL, g_free, g_free);
+  gboolean good = g_strv_contains (versions, version);
+
+  for (guint i = g_strv_length ((char **)versions); good && i-- > 0;)
+    good = strcmp (versions[i], version) > 0 || unpack_archive (versions[i], packs);
+  if (!good)
+    {
+      safeguard_error_set (error, SAFEGUARD_ERROR_FILE_UNREADABLE, NULL, NULL,
+                           "version %s of the packs cannot be extracted from the library", version);
+      return FALSE;
+    }
+  for (GTreeNode *node = g_tree_node_first (packs); node != NULL; node = g_tree_node_next (node))
+    {
+      const char *text = g_tree_node_value (node);
+
+      if (text[0] != '\0')
+        func (g_tree_node_key (node), text, strlen (text), data);
+    }
+
+  return TRUE;
 }
 
 void
@@ -138,10 +174,13 @@ safeguard_releases_refuse (const char *version, const char *const *held, GError 
   g_autofree char *valid = g_utf8_make_valid (version, -1);
   g_autofree char *asked = g_utf8_substring (valid, 0, MIN (g_utf8_strlen (valid, -1), 40));
   g_autofree char *versions = g_strjoinv (", ", (char **)held);
+  g_autofree char *oldest = strcmp (version, held[0]) < 0
+                                ? g_strdup_printf (" The oldest that you can pin is %s.", held[0])
+                                : g_strdup ("");
 
   safeguard_error_set (error, SAFEGUARD_ERROR_PACKS_NOT_HELD, NULL, NULL,
-                       "version '%s' of the packs is not available. Available: %s" WHY_NO_MORE,
-                       asked, versions);
+                       "version '%s' of the packs is not available.%s Available: %s" WHY_NO_MORE,
+                       asked, oldest, versions);
 }
 
 SafeguardCatalogue *

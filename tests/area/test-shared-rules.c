@@ -11,7 +11,7 @@
 
 #define N_THREADS 4
 #define PIN_VARIABLE "SAFEGUARD_PACKS_VERSION"
-#define OLD_PACKS "2026.12.23"
+#define OLD_PACKS "2026.12.26"
 #define TOWN_PACK                                                                                  \
   "safeguard-pack: 1\nid: %s-2019\narea: %s\ntitle: Our town\nbuilds-on: [england]\n"              \
   "in-force: {from: 2019-01-01}\nsources: {doc: {title: Our arrangements}}\n"

@@ -140,7 +140,7 @@ contacts: {at-night: {name: the duty team, telephone: 01632 960002, concerns: ou
                        '    cite: {document: paper}}\n' for i, when in enumerate(('out-of-hours', 'allegations')))
         town = altered(TOWN.replace('ourtown', 'newtown'), ('timescales:', more + 'timescales:'),
                        ('The paper', 'The paper of the safeguarding children partnership of Newtown and its villages'))
-        said = self.said(*self.draft(town), '--since', '2026-12-23', 'newtown')
+        said = self.said(*self.draft(town), '--since', '2026-12-26', 'newtown')
         for number in ('960001', '960010', '960011'):
             self.assertIn(number, said)
 
@@ -335,30 +335,34 @@ class Releases(NewsTest):
         self.assertEqual(answer['new_areas'], [], 'what people installed of their own is no news')
 
     def test_since_the_oldest(self):
-        for since, notice in (('2026-12-23', False), ('2026.12.23', False), ('23 Dec 2026', False),
+        for since, notice in (('2026-12-26', False), ('2026.12.26', False), ('26 Dec 2026', False),
                               ('2020-01-01', True)):
             answer = self.answer('policy', 'news', *TODAY, '--since', since, 'ourtown')
-            self.assertEqual((answer['first_version'], answer['notice'] is not None), ('2026.12.23', notice))
-            self.assertIn('Transfer-in conference', [one['about'] for one in answer['changes']])
-        self.assertIn('from before 23 Dec 2026', self.said('policy', 'news', '--since', '2020-01-01'))
+            self.assertEqual((answer['first_version'], answer['notice'] is not None), ('2026.12.26', notice))
+            self.assertIn('Copies of the published yearly report', [one['about'] for one in answer['changes']])
+        self.assertIn('from before 26 Dec 2026', self.said('policy', 'news', '--since', '2020-01-01'))
 
     def test_a_part_of_the_national_rules_is_a_detail(self):
-        answer = self.answer('policy', 'news', *TODAY, '--since', '2026-12-23', 'ourtown')
+        answer = self.answer('policy', 'news', *TODAY, '--since', '2026-12-26', 'ourtown')
         parts = {'england-incidents', 'england-time-limits'}
         self.assertFalse(parts & {one['about'] for one in answer['changes']})
         self.assertLessEqual(parts, {one['edition'] for one in answer['details'] if one['how'] == 'added'})
 
     def test_who_is_rung_is_said_in_words(self):
-        answer = self.answer('policy', 'news', *TODAY, '--since', '2026-12-23', 'ourtown')
-        self.assertEqual([one['is']['says'] for one in answer['changes'] if one['about'].endswith(', contact')],
+        package = self.installed / 'published'
+        package.mkdir()
+        (package / 'safeguard-packs.version').write_text('2098.01.01\n')
+        (package / 'england-2023.yaml').write_text(bundled('england-2023.yaml', ('      contact: allegations\n', '')))
+        answer = self.answer('policy', 'news', *TODAY, 'ourtown')
+        self.assertEqual([one['was']['says'] for one in answer['changes'] if one['about'].endswith(', contact')],
                          ['the designated officer'])
 
     def test_nothing_since(self):
         self.assertRegex(self.said('policy', 'news', '--since', '2099-01-01'), '^Nothing has changed since ')
 
     def test_a_draft_too(self):
-        answer = self.answer(*self.draft(altered(TOWN, ('960001', '960009'))), '--since', '2026-12-23', 'ourtown')
-        self.assertLessEqual({'Transfer-in conference', 'the front door, telephone number'},
+        answer = self.answer(*self.draft(altered(TOWN, ('960001', '960009'))), '--since', '2026-12-26', 'ourtown')
+        self.assertLessEqual({'Copies of the published yearly report', 'the front door, telephone number'},
                              {one['about'] for one in answer['changes']})
 
     def test_a_package_that_was_installed(self):
@@ -372,10 +376,10 @@ class Releases(NewsTest):
         self.assertFalse(self.answer('policy', 'news', '--since', '2098-01-01')['changed'])
 
     def test_what_a_pin_holds_back(self):
-        with unittest.mock.patch.dict(os.environ, SAFEGUARD_PACKS_VERSION='2026.12.23'):
+        with unittest.mock.patch.dict(os.environ, SAFEGUARD_PACKS_VERSION='2026.12.26'):
             answer = self.answer('policy', 'news', *TODAY, 'ourtown')
-        self.assertRegex(answer['headline'], '^The 23 Dec 2026 packs are pinned')
-        self.assertIn('Transfer-in conference', [one['about'] for one in answer['changes']])
+        self.assertRegex(answer['headline'], '^The 26 Dec 2026 packs are pinned')
+        self.assertIn('Copies of the published yearly report', [one['about'] for one in answer['changes']])
 
     def test_no_day(self):
         self.assertEqual(self.run_command('policy', 'news', '--since', 'spring')[0], 1)

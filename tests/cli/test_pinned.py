@@ -12,7 +12,7 @@ from command import CommandTest
 ROOT = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT'])
 FILES = ROOT / 'examples' / 'files'
 OWN = (ROOT / 'src' / 'packs' / 'VERSION').read_text().strip()
-FIRST, LATER = '2026.12.23', '2999.01.01'
+FIRST, LATER = '2026.12.26', '2999.01.01'
 PIN = ('--packs-version', FIRST)
 LEEDS = ('--policy', 'leeds', '--at', '2026-12-23T10:00')
 TOLD = f'older, pinned rules ({FIRST})'
@@ -60,6 +60,12 @@ class Pinned(CommandTest):
         self.install('published/safeguard-packs.version', version + '\n')
         self.install('published/new-town.yaml', TOWN.format('new-town'))
 
+    def install_new_danger(self):
+        """Later packs, in which `code-red` is another name for immediate danger."""
+        duties = (ROOT / 'src' / 'packs' / 'england-duties.yaml').read_text(encoding='utf-8')
+        self.install_package(LATER)
+        self.install('published/england-duties.yaml', duties.replace('life-at-risk,', 'life-at-risk, code-red,', 1))
+
     def held(self, *arguments):
         answer = self.answer('policy', 'list', *arguments)
         return answer['packs_version'], {edition['id'] for edition in answer['editions']}
@@ -89,8 +95,8 @@ class Pinned(CommandTest):
 
     def test_the_packs_are_those_of_the_release(self):
         version, editions = self.held(*PIN)
-        self.assertEqual((version, len(editions)), (FIRST, 36))
-        self.assertIn('england-incidents', self.held()[1] - editions)
+        self.assertEqual((version, len(editions)), (FIRST, 66))
+        self.assertIn('england-2027-teams', self.held()[1] - editions)
 
     def test_the_variable_pins_and_the_option_comes_first(self):
         self.set_variables(SAFEGUARD_PACKS_VERSION=FIRST)
@@ -161,14 +167,15 @@ class Pinned(CommandTest):
                 self.assertIn('999', json.loads(refused[1])['danger']['says'])
 
     def test_where_only_the_newest_packs_see_danger_they_answer(self):
-        answer = self.assess(*PIN, present=['being-hurt-now'])
-        self.assertEqual((answer['packs_version'], answer['pinned']['set_aside']), (OWN, True))
+        self.install_new_danger()
+        answer = self.assess(*PIN, present=['code-red'])
+        self.assertEqual((answer['packs_version'], answer['pinned']['set_aside']), (f'{LATER}+{OWN}', True))
         self.assertIn('do not recognise this danger', answer['summary']['notices'][0])
         answer = self.assess(*PIN, present=['immediate-danger'])
         self.assertEqual((answer['packs_version'], answer['pinned']['set_aside']), (FIRST, False))
 
     def test_a_duty_of_today_is_told_beside_the_pinned_answer(self):
-        record = {'present': ['non-mobile-baby-with-bruise']}
+        record = {'present': ['eating-disorder']}
         says = 'Under the newest rules: ' + self.assess(**record)['summary']['headline']
         answer = self.assess(*PIN, **record)
         self.assertEqual((answer['packs_version'], answer['pinned']['newest_say']), (FIRST, says))
@@ -178,7 +185,8 @@ class Pinned(CommandTest):
                                                                     'likely-significant-harm', 'significant-harm'])
         self.assertIsNone(well['pinned']['newest_say'])
 
-        lines = b'\n'.join([contact(id='a', **record), contact(id='b', present=['being-hurt-now'])])
+        self.install_new_danger()
+        lines = b'\n'.join([contact(id='a', **record), contact(id='b', present=['code-red'])])
         out = self.text('assess', *LEEDS, *PIN, self.file('cases.jsonl', lines)).splitlines()
         self.assertIn(TOLD, out[0])
         self.assertRegex(out[1], '^b: .*999')

@@ -268,8 +268,8 @@ class ConfirmedFacts(AdviceTest):
             return self.answer('assess', '--policy', 'england', '--packs-version', version, *arguments)['summary']
 
         self.assertEqual(summary('2026.12.26', 'took 20 paracetamol')['emergency_service'], 'ambulance')
-        for version in ('2026.12.23', '2026.12.26'):
-            self.assertEqual(summary(version, '--as', 'social-worker', 'no food in the house')['action'], 'refer-today')
+        self.assertEqual(summary('2026.12.26', '--as', 'social-worker', 'no food in the house')['action'],
+                         'refer-today')
 
 
 class Reporters(AdviceTest):

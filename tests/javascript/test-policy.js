@@ -78,7 +78,7 @@ await test('with the packs that are installed', () => {
 });
 
 await test('with the packs of one version', () => {
-    assertEqual(Safeguard.Catalogue.new_pinned('2026.12.23', null, null).get_packs_version(), '2026.12.23');
+    assertEqual(Safeguard.Catalogue.new_pinned('2026.12.26', null, null).get_packs_version(), '2026.12.26');
 });
 
 await test('with only the bundled packs', () => {

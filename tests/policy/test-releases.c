@@ -6,7 +6,7 @@
 #include "safeguard-policy-private.h"
 #include "safeguard-releases-private.h"
 
-#define FIRST "2026.12.23"
+#define FIRST "2026.12.26"
 
 static void
 test_list (void)

@@ -2,14 +2,15 @@
 """A user's copies of older national packs still work with the model."""
 import json
 import pathlib
+import runpy
 import tempfile
 import unittest
-import zipfile
 
 import safeguard
 import yaml
 
 RELEASES = pathlib.Path(__file__).resolve().parents[2] / 'src/packs/releases'
+read_release = runpy.run_path(RELEASES / 'keep.py')['read_release']
 NOW = '2026-12-28T12:00'
 
 
@@ -21,8 +22,8 @@ class OlderPacks(unittest.TestCase):
     def unpack(self, version):
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
-        with zipfile.ZipFile(RELEASES / f'{version}.zip') as archive:
-            archive.extractall(folder.name)
+        for name, text in read_release(RELEASES, version).items():
+            pathlib.Path(folder.name, name).write_bytes(text)
         return sorted(pathlib.Path(folder.name).glob('england-*.yaml'))
 
     def check_answers(self, **options):
@@ -44,7 +45,7 @@ class OlderPacks(unittest.TestCase):
                     self.check_answers(packs=pack)
 
     def test_a_whole_set_loses_only_the_unit_that_does_not_fit(self):
-        for version, expected in (('2026.12.23', 1), ('2026.12.26', 1), ('2026.12.27', 0)):
+        for version, expected in (('2026.12.26', 1), ('2026.12.27', 0)):
             self.assertEqual(left_out(self.check_answers(packs=self.unpack(version))), expected, version)
 
     def test_pinned_packs_keep_the_whole_model(self):

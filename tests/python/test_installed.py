@@ -36,9 +36,9 @@ class Installed(unittest.TestCase):
         self.assertIn('stockport', catalogue.areas)
 
     def test_who_pins_a_version_has_them_too(self):
-        catalogue = Safeguard.Catalogue.new_pinned('2026.12.23', None, None)
+        catalogue = Safeguard.Catalogue.new_pinned('2026.12.26', None, None)
         self.assertIn('our-town', catalogue.areas)
-        self.assertEqual(catalogue.get_packs_version(), '2026.12.23+own')
+        self.assertEqual(catalogue.get_packs_version(), '2026.12.26+own')
 
     def test_they_are_the_default(self):
         self.assertIn('our-town', Safeguard.Catalogue.new(None).areas)

@@ -78,7 +78,7 @@ class LocalReferral(unittest.TestCase):
                               (('authority-aware', HARM), 'notification-sent'),
                               (('authority-aware',), 'notification-sent')):
             for area, referral in self.REFERRALS:
-                for pin in None, '2026.12.23':
+                for pin in None, '2026.12.26':
                     with self.subTest(area=area, task=task, pin=pin):
                         self.assertIn(task, open_ids(follow(area, *entries, referral, pin=pin)))
                         self.assertIn(task, open_ids(follow(area, referral, *entries, pin=pin)))
@@ -129,7 +129,7 @@ class SignOff(unittest.TestCase):
         for entry, task in (('local-review-decided', 'local-review-commissioned'),
                             ('learning-review-decided', 'learning-review-commissioned'),
                             ('local-review-commissioned', 'review-written')):
-            for pin in None, '2026.12.23':
+            for pin in None, '2026.12.26':
                 with self.subTest(entry=entry, pin=pin):
                     tasks = open_ids(follow('stockport', *NO_REVIEW, *SIGN_OFF, entry, pin=pin))
                     self.assertIn(task, tasks)
@@ -282,7 +282,7 @@ class EarlyWithholding(unittest.TestCase):
 
     def test_the_review_keeps_its_steps_and_its_six_months(self):
         for area in YEARS:
-            for pin in None, '2026.12.23':
+            for pin in None, '2026.12.26':
                 with self.subTest(area=area, pin=pin):
                     before, after = follow(area, *LOCAL, pin=pin), follow(area, *self.WITHHELD, pin=pin)
                     self.assertLessEqual(open_ids(before) | {'review-written', 'family-engaged'}, open_ids(after))

@@ -124,15 +124,16 @@ class Levels(unittest.TestCase):
         self.assertEqual([item.state for item in result.checklist if item.id.startswith('act-on-indicator')], ['due'])
 
     def test_pinned_packs(self):
-        area = safeguard.Area.open('stockport', now=NOW, packs_version='2026.12.23')
+        area = safeguard.Area.open('stockport', now=NOW, packs_version='2026.12.26')
         for row in 'housing/cramped', IN_NEED, 'housing/worse':
             self.check(area, [row], ROWS[row])
 
     def test_a_step_with_no_label_takes_the_name_of_its_duty(self):
-        area = safeguard.Area.open('stockport', now=NOW, packs_version='2026.12.23')
-        result = make(['housing/cramped'], area=area).evaluate()
-        [item] = [item for item in result.checklist if item.id == 'early-help@e1']
-        self.assertEqual(item.done_label, result.concern.duty.name)
+        area = with_overlay('sources: {own: {title: Our rules}}\n'
+                            'thresholds: {duties: [{id: own-help, name: Our own help, when: good-progress, do: help, '
+                            'who: the school, by: today, cite: {document: own}}]}')
+        result = make({'good-progress': True}, area=area).evaluate()
+        self.assertEqual([item.done_label for item in result.checklist if item.id == 'own-help@e1'], ['Our own help'])
 
     def test_adopting_the_model_does_not_adopt_its_indicators(self):
         self.check(with_overlay('adopts: {model: 2026, by: the partners}'), [IN_NEED], 'child-in-need')

@@ -3,7 +3,6 @@
 <!-- Written by ./run keep-packs. -->
 <gresources>
   <gresource prefix="/org/safeguard/releases">
-    <file alias="2026.12.23">2026.12.23.zip</file>
     <file alias="2026.12.26">2026.12.26.zip</file>
     <file alias="2026.12.27">2026.12.27.zip</file>
     <file alias="2026.12.30">2026.12.30.zip</file>
