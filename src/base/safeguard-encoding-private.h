@@ -20,6 +20,9 @@ GBytes *safeguard_encoding_salvage_bytes (GBytes *bytes, const char *declared);
 /* The same, as a string. (transfer full) */
 char *safeguard_encoding_salvage (const char *bytes, gsize length);
 
+/* Copies decoded bytes to a string. (transfer full) */
+char *safeguard_encoding_dup_string (GBytes *text);
+
 /* Checks a caller's string, which must already be UTF-8. Fails with NOT_UTF8 and the position. */
 gboolean
 safeguard_encoding_check (const char *name, const char *text, gsize length, GError **error);

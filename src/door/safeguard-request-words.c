@@ -57,14 +57,11 @@ SafeguardDocument *
 safeguard_request_read_note (const SafeguardBeside *beside)
 {
   g_autoptr (GBytes) decoded = safeguard_encoding_decode_bytes (beside->name, beside->bytes, NULL);
-  gsize length = 0;
-  const char *text = decoded != NULL ? g_bytes_get_data (decoded, &length) : "";
+  g_autofree char *note = decoded != NULL ? safeguard_encoding_dup_string (decoded) : NULL;
 
   /* A single word is not a note. */
-  if (memchr (text, ' ', length) == NULL || safeguard_json_is_likely (text, length))
+  if (note == NULL || strchr (note, ' ') == NULL || safeguard_json_is_likely (note, strlen (note)))
     return NULL;
-
-  g_autofree char *note = g_strndup (text, length);
 
   return safeguard_document_write_record (beside->name, write_note, note, NULL);
 }

@@ -33,7 +33,7 @@ safeguard_markup_decode_page (GBytes *bytes)
       = find_declared (IN_HTML, g_bytes_get_data (bytes, NULL), g_bytes_get_size (bytes));
   g_autoptr (GBytes) text = safeguard_encoding_salvage_bytes (bytes, declared);
 
-  return g_strchug (g_strndup (g_bytes_get_data (text, NULL), g_bytes_get_size (text)));
+  return g_strchug (safeguard_encoding_dup_string (text));
 }
 
 /* GLib treats a byte order mark as text. */
