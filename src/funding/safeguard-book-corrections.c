@@ -171,7 +171,6 @@ safeguard_book_take_correction (SafeguardBook *self, SafeguardFundAct *act, GErr
   first = safeguard_book_get_entry_act (self, original);
   head = safeguard_ledger_get_head (self->ledger, original);
   head.effective = act->moment.day;
-  head.recorded = act->recorded;
   head.corrects = original + 1;
   for (guint i = 0; i < 2; i++)
     postings[i]

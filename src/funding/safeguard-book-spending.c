@@ -470,7 +470,7 @@ take_payment (SafeguardBook *self, SafeguardFundAct *act, GError **error)
 static gboolean
 take_reservation (SafeguardBook *self, SafeguardFundAct *act, GError **error)
 {
-  SafeguardReservation reservation = {.head = {act->moment.day, act->recorded, 0, 0},
+  SafeguardReservation reservation = {.head = {act->moment.day, 0, 0},
                                       .debit = self->heading_accounts[act->heading],
                                       .credit = self->bank,
                                       .pence = act->pence,
@@ -505,7 +505,7 @@ take_settlement (SafeguardBook *self, SafeguardFundAct *act, GError **error)
 
   reservation = safeguard_ledger_get_reservation (self->ledger, number);
   head = (SafeguardEntryHead){
-      act->moment.day, act->recorded,
+      act->moment.day,
       safeguard_ledger_add_clause (
           self->ledger, safeguard_ledger_get_account_name (self->ledger, reservation->debit)),
       0};

@@ -242,8 +242,8 @@ safeguard_book_except (SafeguardBook *self, gint year, SafeguardFinding *finding
 static SafeguardEntryHead
 head_of (SafeguardBook *self, const SafeguardFundAct *act, const char *clause)
 {
-  return (SafeguardEntryHead){act->moment.day, act->recorded,
-                              safeguard_ledger_add_clause (self->ledger, clause), 0};
+  return (SafeguardEntryHead){act->moment.day, safeguard_ledger_add_clause (self->ledger, clause),
+                              0};
 }
 
 /* The clause that allows it: the one that the event names, or the rule's own. */

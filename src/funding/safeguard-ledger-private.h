@@ -29,7 +29,6 @@ typedef struct
 typedef struct
 {
   SafeguardDayNumber effective; /* the date on which it takes effect */
-  gint64 recorded;              /* when it was entered, or G_MININT64 if unknown */
   guint32 clause;               /* the clause that allows it. 0 is rejected */
   guint32 corrects;             /* the number of another entry, plus one; 0: none */
 } SafeguardEntryHead;

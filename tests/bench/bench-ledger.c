@@ -98,7 +98,7 @@ post_all (const Work *work, SafeguardLedger *ledger)
   for (guint i = 0; i < work->entries->len; i++)
     {
       const Entry *entry = &g_array_index (work->entries, Entry, i);
-      const SafeguardEntryHead head = {entry->day, G_MININT64, 1, 0};
+      const SafeguardEntryHead head = {entry->day, 1, 0};
       const SafeguardPosting postings[]
           = {{entry->debit, entry->pence}, {entry->credit, -entry->pence}};
 

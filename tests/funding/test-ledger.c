@@ -49,7 +49,7 @@ tear_down (Fixture *fixture, gconstpointer data)
 static SafeguardEntryHead
 head_on (const Fixture *fixture, SafeguardDayNumber day)
 {
-  return (SafeguardEntryHead){day, G_MININT64, fixture->clause, 0};
+  return (SafeguardEntryHead){day, fixture->clause, 0};
 }
 
 static gint64
@@ -75,7 +75,6 @@ post_random (Fixture *fixture, guint n)
       SafeguardEntryHead head
           = head_on (fixture, fixture->day + (guint)g_test_rand_int_range (0, 7 * 365));
 
-      head.recorded = g_test_rand_int_range (0, 1000);
       for (guint j = 0; j + 1 < n_postings; j++)
         {
           postings[j].account = (guint32)g_test_rand_int_range (0, N_ACCOUNTS);
@@ -184,7 +183,7 @@ test_refused_changes_nothing (Fixture *fixture, gconstpointer data)
     {
       const Refused *row = &refused[i];
       g_autoptr (GError) error = NULL;
-      SafeguardEntryHead head = {day_of (row->year, 6, 1), G_MININT64, row->clause, row->corrects};
+      SafeguardEntryHead head = {day_of (row->year, 6, 1), row->clause, row->corrects};
       const SafeguardPosting postings[] = {{0, row->first}, {row->account, row->second}};
 
       g_test_message ("%s", row->what);
