@@ -20,7 +20,7 @@ open_area (SafeguardDoor *door, const SafeguardSaving *saving, GError **error)
 
   if ((saving->now != NULL && now == NULL)
       || !safeguard_encoding_check ("record", saving->record, strlen (saving->record), error)
-      || !safeguard_record_text_open (&text, saving->record, error))
+      || !safeguard_record_text_open (&text, saving->record, strlen (saving->record), error))
     return NULL;
 
   const char *name = safeguard_node_say (safeguard_document_get_root (text.head), "area");

@@ -8,7 +8,7 @@
 typedef struct
 {
   const char *name;          /* what errors call it */
-  char *text;                /* or NULL if it has been parsed */
+  GBytes *text;              /* in UTF-8; or NULL if it has been parsed */
   const SafeguardNode *node; /* or NULL */
 } SafeguardStoredInput;
 
