@@ -4,15 +4,50 @@
 #include "safeguard-concern-file-private.h"
 #include "safeguard-concern-moves-private.h"
 #include "safeguard-concern-steps-private.h"
+#include "safeguard-lazy-table-private.h"
 #include "safeguard-step-wording-private.h"
 
-static SafeguardWorry *
-begin (SafeguardConcernFile *file, SafeguardConcernEntry *entry, SafeguardReportFlags flags)
+/* The file keeps it. */
+static SafeguardFirstAnswer *
+new_answer (SafeguardConcernFile *file)
 {
-  SafeguardWorry *worry = safeguard_worry_new (file, entry, flags);
+  SafeguardFirstAnswer *answer = safeguard_first_answer_new ();
 
-  worry->report.meaning.answer = safeguard_first_answer_new ();
-  g_ptr_array_add (file->answers, worry->report.meaning.answer);
+  g_ptr_array_add (file->answers, answer);
+  return answer;
+}
+
+/* An answer with one step. Takes the strings in @asked. */
+static SafeguardFirstAnswer *
+make_answer (SafeguardConcernFile *file,
+             const char *id,
+             const char *text,
+             SafeguardAskedStep asked,
+             const SafeguardObservation *seen)
+{
+  SafeguardFirstAnswer *answer = new_answer (file);
+
+  asked.step = safeguard_summary_step_new (text, NULL, NULL, 0, NULL);
+  asked.step->rule = g_strdup (id);
+  asked.step->urgency = asked.urgency;
+  if (seen != NULL)
+    g_set_object (&asked.step->citations, seen->citations);
+  g_array_append_val (answer->steps, asked);
+  return answer;
+}
+
+static SafeguardWorry *
+add_report (SafeguardConcernFile *file,
+            SafeguardConcernEntry *entry,
+            SafeguardFirstAnswer *answer,
+            const SafeguardObservation *seen)
+{
+  SafeguardWorry *worry = safeguard_worry_new (file, entry, SAFEGUARD_REPORT_CONFIRMED);
+
+  worry->report.meaning.answer = answer;
+  if (seen != NULL)
+    worry->report.entered = MAX (worry->report.entered, seen->entry.number);
+  safeguard_worry_add (file, worry);
   return worry;
 }
 
@@ -25,19 +60,7 @@ ask (SafeguardConcernFile *file,
      SafeguardAskedStep asked,
      const SafeguardObservation *seen)
 {
-  SafeguardWorry *worry = begin (file, entry, SAFEGUARD_REPORT_CONFIRMED);
-
-  asked.step = safeguard_summary_step_new (text, NULL, NULL, 0, NULL);
-  asked.step->rule = g_strdup (id);
-  asked.step->urgency = asked.urgency;
-  if (seen != NULL)
-    {
-      g_set_object (&asked.step->citations, seen->citations);
-      worry->report.entered = MAX (worry->report.entered, seen->entry.number);
-    }
-  g_array_append_val (worry->report.meaning.answer->steps, asked);
-  safeguard_worry_add (file, worry);
-  return worry;
+  return add_report (file, entry, make_answer (file, id, text, asked, seen), seen);
 }
 
 /* The model's indicators and patterns have their own wording. (transfer full) */
@@ -60,25 +83,37 @@ word (const SafeguardConcernFile *file,
              : safeguard_step_wording_fill (file->thresholds->layers, "concern", step, key, values);
 }
 
+/* Every match of a pattern asks for the same review. */
+static SafeguardFirstAnswer *
+peek_review (SafeguardConcernFile *file, const SafeguardObservation *match)
+{
+  const char *const values[] = {"{pattern}", match->says, NULL}, *step = "review-pattern";
+  SafeguardFirstAnswer *answer = safeguard_lazy_table_lookup (file->pattern_reviews, match->id);
+
+  if (answer != NULL)
+    return answer;
+
+  g_autofree char *text = word (file, step, "do", match, values);
+
+  answer = make_answer (file, step, text,
+                        (SafeguardAskedStep){.subject = g_strdup (match->id),
+                                             .name = word (file, step, "name", match, values),
+                                             .why = word (file, step, "why", match, values)},
+                        match);
+  g_hash_table_insert (safeguard_lazy_table_by_pointer (&file->pattern_reviews),
+                       (gpointer)match->id, answer);
+  return answer;
+}
+
 static void
 prompt_for_pattern (SafeguardConcernFile *file,
                     SafeguardConcernEntry *entry,
                     const SafeguardObservation *match)
 {
-  const char *const values[] = {"{pattern}", match->says, NULL}, *step = "review-pattern";
-
   if (match->grade != SAFEGUARD_GRADE_NONE)
     safeguard_concern_report_pattern (file, entry, match);
-  if (!match->needs_review)
-    return;
-
-  g_autofree char *text = word (file, step, "do", match, values);
-
-  ask (file, entry, step, text,
-       (SafeguardAskedStep){.subject = g_strdup (match->id),
-                            .name = word (file, step, "name", match, values),
-                            .why = word (file, step, "why", match, values)},
-       match);
+  if (match->needs_review)
+    add_report (file, entry, peek_review (file, match), match);
 }
 
 static void
@@ -108,13 +143,12 @@ prompt_for_indicator (SafeguardConcernFile *file,
   if (!full->names_warning)
     return;
 
-  SafeguardWorry *worry = begin (file, entry, SAFEGUARD_REPORT_CONFIRMED);
-  SafeguardFirstAnswer *answer = worry->report.meaning.answer;
+  SafeguardFirstAnswer *answer = new_answer (file);
 
   answer->family = g_strdup (full->family);
   answer->tell_family = full->tell_family;
   answer->names_warning = TRUE;
-  safeguard_worry_add (file, worry);
+  add_report (file, entry, answer, NULL);
 }
 
 void
