@@ -5,6 +5,7 @@
 
 #include "http-answer.h"
 #include "http-server.h"
+#include "safeguard-to-utf8-private.h"
 
 /* The library reads no larger request. */
 #define MAX_BODY (8 << 20)
@@ -96,13 +97,15 @@ check_options (GError **error)
 static gboolean
 read_token (GError **error)
 {
-  g_autofree char *text = NULL;
+  g_autofree char *bytes = NULL;
+  gsize size;
 
-  if (!g_file_get_contents (token_file, &text, NULL, error))
+  if (!g_file_get_contents (token_file, &bytes, &size, error))
     return FALSE;
 
-  /* Notepad may add a byte order mark. */
-  const char *token = g_strstrip (text + (g_str_has_prefix (text, "\xef\xbb\xbf") ? 3 : 0));
+  g_autoptr (GString) decoded = safeguard_encoding_to_utf8 (bytes, size, NULL, NULL);
+  char *text = decoded != NULL ? decoded->str : bytes;
+  const char *token = g_strstrip (text + safeguard_encoding_measure_mark (text, strlen (text)));
   gsize length = 0;
 
   while (g_ascii_isgraph (token[length]))
@@ -111,7 +114,7 @@ read_token (GError **error)
 
   return require (length >= MIN_TOKEN_LENGTH && token[length] == '\0',
                   "--token-file must have one line of at least 32 ASCII characters, with no "
-                  "spaces. Save it as UTF-8.",
+                  "spaces.",
                   error);
 }
 

@@ -24,6 +24,7 @@
 #endif
 
 #include "http-answer.h"
+#include "safeguard-to-utf8-private.h"
 
 #ifndef SHUT_RDWR
 #define SHUT_RDWR SD_BOTH
@@ -68,6 +69,7 @@ typedef struct
   struct MHD_Connection *link;
   GString *body;             /* NULL once a worker has taken it */
   GCancellable *cancellable; /* NULL unless it is given to the workers */
+  char charset[41];          /* from Content-Type, or empty */
   gsize n_discarded;
   gint64 started, stop_at;
   MHD_socket socket;
@@ -318,6 +320,20 @@ send_reply (Server *self, struct MHD_Connection *link, const Request *request)
   return result;
 }
 
+static void
+read_charset (struct MHD_Connection *link, Request *request)
+{
+  g_autofree char *type = g_ascii_strdown (get_header (link, "Content-Type"), -1);
+  const char *name = strstr (type, "charset=");
+
+  if (name == NULL)
+    return;
+  name += strlen ("charset=");
+  name += *name == '"';
+  g_strlcpy (request->charset, name,
+             MIN (strspn (name, G_CSET_a_2_z G_CSET_DIGITS "-_") + 1, sizeof request->charset));
+}
+
 static enum MHD_Result
 begin_request (Server *self,
                struct MHD_Connection *link,
@@ -332,6 +348,7 @@ begin_request (Server *self,
     if (g_str_equal (route->path, path))
       request->route = route;
   check_headers (self->settings, link, method, request);
+  read_charset (link, request);
 
   guint64 max_read = MAX_DISCARDED_BYTES + (guint64)self->settings->max_body;
 
@@ -493,6 +510,19 @@ finish_request (Server *self, Request *request, HttpReply *reply)
 }
 
 static void
+answer (const Server *self, const Request *request, const GString *body, HttpReply *reply)
+{
+  const char *declared = *request->charset != '\0' ? request->charset : NULL;
+  gsize invalid;
+  g_autoptr (GString) text = safeguard_encoding_to_utf8 (body->str, body->len, declared, &invalid);
+
+  /* Damaged text is passed on as it came, to be rejected and searched for danger. */
+  if (text != NULL && invalid >= text->len)
+    body = text;
+  http_answer (self->settings->door, request->route, body->str, body->len, reply);
+}
+
+static void
 answer_in_worker (gpointer data, gpointer server)
 {
   Server *self = server;
@@ -504,7 +534,7 @@ answer_in_worker (gpointer data, gpointer server)
       HttpReply reply;
 
       g_cancellable_push_current (request->cancellable);
-      http_answer (self->settings->door, request->route, body->str, body->len, &reply);
+      answer (self, request, body, &reply);
       g_cancellable_pop_current (request->cancellable);
       finish_request (self, request, &reply);
     }
@@ -550,8 +580,7 @@ on_request (void *server,
       set_deadline (self, get_connection (link), FALSE);
       request->stop_at = request->started + G_TIME_SPAN_SECOND * self->settings->batch_seconds;
       if (workers == NULL)
-        http_answer (self->settings->door, request->route, request->body->str, request->body->len,
-                     &request->reply);
+        answer (self, request, request->body, &request->reply);
       else if (is_late (request))
         reject_stopped (request);
       else

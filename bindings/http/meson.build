@@ -16,7 +16,7 @@ if has_http
     include_directories: ['.', '../../src/base'],
     dependencies: json_dep)
 
-  http_server = executable('safeguard-http', 'http-main.c', 'http-server.c',
+  http_server = executable('safeguard-http', 'http-main.c', 'http-server.c', '../../src/base/safeguard-to-utf8.c',
     dependencies: [safeguard_dep, http_answer_dep, microhttpd_dep],
     link_args: host_machine.system() == 'windows' ? '-lws2_32' : [],
     install: true)

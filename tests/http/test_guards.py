@@ -95,7 +95,7 @@ class GuardsTest(unittest.TestCase):
     def test_invalid_json_has_a_position(self):
         with Server() as server:
             for body, position in (('{\n "é": 1,\n}'.encode(), (3, 1)), ('{"é" 1}'.encode(), (1, 6)), (b'{} x', (1, 4)),
-                                   (b'{"a": "\xff"}', (1, 8)), (b'{"a": "b', (1, 9)), (b'', (1, 1))):
+                                   (b'{"\xa3" 1}', (1, 6)), (b'{"a": "b', (1, 9)), (b'', (1, 1))):
                 problem = server.ask(CREATE, body).json
                 self.assertEqual((problem['line'], problem['column']), position, body)
 
@@ -223,10 +223,20 @@ class GuardsTest(unittest.TestCase):
             with server.send(HEAD + b'X-Long: ' + b'a' * 40000 + b'\r\n\r\n') as link:
                 self.assertRegex(link.recv(100), rb'^HTTP/1.1 431')
 
+    def test_encodings(self):
+        with Server() as server:
+            for name, encoding, label in (('2025–26 (£)', 'cp1252', ''), ('2025–26 (£)', 'utf-16', ''),
+                                          ('2025–26 (£)', 'cp1252', '; charset=ISO-8859-1'),
+                                          ('Łódź', 'iso-8859-2', '; Charset="ISO-8859-2"'),
+                                          ('Łódź', 'utf-8', '; charset=iso-8859-1')):
+                body = json.dumps({**BODY, 'id': name}, ensure_ascii=False).encode(encoding)
+                reply = server.ask(CREATE, body, {'Content-Type': 'application/json' + label})
+                self.assertEqual(json.loads(reply.data)['id'], name)
+
     def test_malformed_requests(self):
         with Server() as server:
-            for body in (b'', b'[]', b'area: leeds', TEXT[:-1], TEXT * 2, TEXT + b'\0', b'{"id": "\xff"}',
-                         b'{"id": "\\', b'{"id":' + b'[' * 100000, json.dumps(BODY).encode('utf-16')):
+            for body in (b'', b'[]', b'area: leeds', TEXT[:-1], TEXT * 2, TEXT + b'\0', b'{"id": \xff}',
+                         b'{"id": "\\', b'{"id":' + b'[' * 100000, json.dumps(BODY).encode('utf-16')[:-1]):
                 self.check(server.ask(CREATE, body), 400, 'malformed-text')
             self.check(server.ask(CREATE, b'{"kind": "fund",' + TEXT[1:]), 400, 'duplicate-key')
             self.check(server.ask(CREATE, {}), 400, 'missing-key')
