@@ -3,6 +3,7 @@
 
 /* The HTTP server compiles this too, so it uses only GLib. */
 #include <glib.h>
+#include <string.h>
 
 /* Converts a file's bytes to UTF-8. It reads UTF-16, then keeps a file that is valid UTF-8, then
  * follows @declared, which may be NULL. Otherwise any byte that is not part of a UTF-8 character is
@@ -25,7 +26,11 @@ const char *safeguard_encoding_choose (const char *bytes, gsize length, const ch
 const char *safeguard_encoding_of_start (const char *bytes, gsize n_bytes);
 
 /* The length of any UTF-8 byte order mark: 3 or 0. */
-gsize safeguard_encoding_measure_mark (const char *text, gsize length);
+static inline gsize
+safeguard_encoding_measure_mark (const char *text, gsize length)
+{
+  return length >= 3 && memcmp (text, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;
+}
 
 /* The number of bytes before the first that is NUL or is not UTF-8. */
 gsize safeguard_encoding_measure_utf8 (const char *text, gsize length);

@@ -5,14 +5,6 @@
 #include <errno.h>
 #include <string.h>
 
-gsize
-safeguard_encoding_measure_mark (const char *text, gsize length)
-{
-  static const char mark[] = {'\xef', '\xbb', '\xbf'};
-
-  return length >= sizeof mark && memcmp (text, mark, sizeof mark) == 0 ? sizeof mark : 0;
-}
-
 const char *
 safeguard_encoding_of_start (const char *bytes, gsize n_bytes)
 {

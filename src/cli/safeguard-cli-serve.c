@@ -5,10 +5,10 @@
 
 #include "safeguard-cli-packs-private.h"
 #include "safeguard-cli-private.h"
+#include "safeguard-encoding-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-request-private.h"
-#include "safeguard-to-utf8-private.h"
 
 /* Reads a line without its ending. An oversized line is cut, and the parser then rejects it.
  * Returns FALSE at the end of input. */
@@ -29,21 +29,15 @@ static char *
 answer_line (SafeguardDoor *door, const GString *line)
 {
   const SafeguardAside nothing = {0};
-
-  if (strlen (line->str) == line->len)
-    {
-      g_autoptr (GString) text = safeguard_encoding_to_utf8 (line->str, line->len, NULL, NULL);
-
-      return safeguard_door_answer_in_a_line (door, (text != NULL ? text : line)->str, &nothing);
-    }
-
   g_autoptr (GError) error = NULL;
+  g_autofree char *decoded = NULL;
+  const char *text = line->str;
+  gsize length = line->len;
 
-  safeguard_error_set_with_remedy (&error, SAFEGUARD_ERROR_CONTAINS_NUL, NULL, NULL,
-                                   "the line contains a NUL byte");
-
-  return safeguard_door_refuse_in_a_line (door, safeguard_cli_peek_packs (), error, line->str,
-                                          line->len, &nothing);
+  return safeguard_encoding_decode ("request", &text, &length, &decoded, &error)
+             ? safeguard_door_answer_in_a_line (door, text, &nothing)
+             : safeguard_door_refuse_in_a_line (door, safeguard_cli_peek_packs (), error, line->str,
+                                                line->len, &nothing);
 }
 
 static int

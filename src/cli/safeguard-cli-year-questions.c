@@ -68,16 +68,20 @@ safeguard_cli_year_save_answer (const char *path,
   g_autoptr (GBytes) before
       = file != NULL ? safeguard_held_file_read (file, SAFEGUARD_DOCUMENT_MAX_BYTES, NULL, error)
                      : NULL;
-  g_autofree char *name = g_filename_display_name (path);
-  g_autoptr (GBytes) decoded
-      = before != NULL ? safeguard_encoding_decode_bytes (name, before, error) : NULL;
 
-  if (decoded == NULL)
+  if (before == NULL)
     return FALSE;
 
-  GString *text
-      = g_string_new_len (g_bytes_get_data (decoded, NULL), (gssize)g_bytes_get_size (decoded));
+  g_autofree char *name = g_filename_display_name (path), *decoded = NULL;
+  gsize length;
+  const char *data = g_bytes_get_data (before, &length);
 
+  if (!safeguard_encoding_decode (name, &data, &length, &decoded, error))
+    return FALSE;
+
+  GString *text = g_string_new_len (data, (gssize)length);
+
+  g_string_erase (text, 0, (gssize)safeguard_encoding_measure_mark (data, length));
   if (replaced != NULL)
     remove_answers (text, replaced);
   g_string_append_printf (text, "%s%s\n",

@@ -117,6 +117,14 @@ class LoadingTest(unittest.TestCase):
         for given in (content, stored(event).encode('utf-16')):
             self.assertEqual(json.loads(LEEDS.load(given).to_json())['events'][0]['text'], event['text'])
 
+    def test_a_request_reads_a_file_as_the_library_does(self):
+        from safeguard._request import decode
+
+        text = 'a: Łukasz’s fare (£)'
+        mixed = text.encode().replace('’'.encode(), b'\x92')
+        for content in (mixed, *map(text.encode, ('utf-8-sig', 'utf-16', 'utf-16-le', 'utf-16-be'))):
+            self.assertEqual(decode(content, 'a'), text)
+
     def test_danger_in_each_encoding(self):
         note = {**DANGER, 'text': 'Mum said “the baby isn’t breathing.”'}
         for encoding in ('cp1252', 'utf-16', 'utf-16-be'):
