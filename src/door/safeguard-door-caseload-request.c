@@ -5,7 +5,6 @@
 
 #include <string.h>
 
-#include "safeguard-case-care-private.h"
 #include "safeguard-disclosure-private.h"
 #include "safeguard-hint-private.h"
 #include "safeguard-node-remedy-private.h"
@@ -65,7 +64,6 @@ read_measure (const SafeguardNode *node, SafeguardIssueLog *log)
   g_autoptr (GString) ids = g_string_new (NULL);
   SafeguardMeasureKind found = safeguard_measure_find (words);
   guint n_matches = 0;
-  gboolean found_new = TRUE;
 
   if (found != SAFEGUARD_MEASURE_N)
     return found;
@@ -76,16 +74,10 @@ read_measure (const SafeguardNode *node, SafeguardIssueLog *log)
       if (entry->is_reading)
         continue;
       g_string_append_printf (ids, "%s%s", ids->len > 0 ? ", " : "", entry->id);
-      /* Part of an id, such as "visits", must find the same measure as in earlier versions. */
-      gboolean is_new = safeguard_care_is_measure (i)
-                        || i == SAFEGUARD_MEASURE_PLAN_REVIEWS_NOT_OVERDUE
-                        || i == SAFEGUARD_MEASURE_CARE_REVIEWS_NOT_OVERDUE;
-
-      if (strstr (entry->id, words) == NULL || (is_new && !found_new))
+      if (strstr (entry->id, words) == NULL)
         continue;
-      n_matches = is_new == found_new ? n_matches + 1 : 1;
+      n_matches++;
       found = (SafeguardMeasureKind)i;
-      found_new = is_new;
     }
   if (n_matches == 1)
     return found;

@@ -50,10 +50,10 @@ class ScopesTest(unittest.TestCase):
                          f'<ReferenceDate>{year}-03-31</ReferenceDate></CollectionDetails></Header>'
                          f'<Children>{children}</Children></Message>', 'xml')
 
-    def ask(self, *arguments):
+    def ask(self, *arguments, status=0):
         done = subprocess.run([COMMAND, 'caseload', *arguments], cwd=self.folder, capture_output=True, check=False,
                               text=True)
-        self.assertEqual(done.returncode, 0, done.stderr)
+        self.assertEqual(done.returncode, status, done.stderr)
         return done
 
     def measures(self, *arguments):
@@ -170,12 +170,12 @@ class ScopesTest(unittest.TestCase):
         for option in '--measures', '--trend':
             self.assertIn('be too high', self.ask(path, '--year', '2025-11-28', option, '--csv').stderr)
 
-    def test_part_of_an_id_finds_the_released_measure(self):
+    def test_part_of_an_id_must_be_unique(self):
         path = self.table('Child ID,Date Started to be Looked After,Date of Last Social Work Visit',
                           [('A', '2025-07-07', '2025-11-03')])
         expected = self.ask(path, '--list', 'looked-after-visits-not-overdue').stdout
-        for part in 'visits', 'overdue':
-            self.assertEqual(self.ask(path, '--list', part).stdout, expected)
+        self.assertEqual(self.ask(path, '--list', 'after-visits-not').stdout, expected)
+        self.assertIn('more than one measure', self.ask(path, '--list', 'visits', status=2).stderr)
 
     def test_a_census_says_nothing_about_another_year(self):
         shown, unknown = self.measures(self.census(2025), '--year', '2025-26')
