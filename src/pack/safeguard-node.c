@@ -400,7 +400,7 @@ gboolean
 safeguard_node_list_has (const SafeguardNode *list, const char *text)
 {
   SAFEGUARD_NODE_FOREACH (item, list)
-    if (g_strcmp0 (item->text, text) == 0)
+    if (item->text == NULL || text == NULL ? item->text == text : is_same_key (item->text, text))
       return TRUE;
 
   return FALSE;

@@ -118,12 +118,13 @@ agency_new (const SafeguardActors *actors, const char *written, SafeguardOrganis
   const char *name = NULL;
   g_autofree char *own = NULL;
   SafeguardCalled called = who->called;
+  gboolean is_type = has_key (type, key);
 
-  if (type != NULL && (has_key (type, key) || has_key (safeguard_actors_name (actors, type), key)))
+  if (type != NULL && (is_type || has_key (safeguard_actors_name (actors, type), key)))
     name = safeguard_actors_name (actors, type);
   self->key = name != NULL ? make_id (type) : NULL;
   /* One school was asked, not "a school or other education setting". */
-  if (name != NULL && strstr (name, " or ") != NULL && has_key (type, key))
+  if (name != NULL && strstr (name, " or ") != NULL && is_type)
     name = own = g_strconcat ("the ", key, NULL);
   if (name == NULL && has_key (called.name, key))
     name = called.name;

@@ -34,6 +34,7 @@ struct _SafeguardSigns
   GArray *over_in_law;       /* the same among the facts of the lowest layers */
   GArray *needs;             /* of Pair: a sign, and a fact needed to decide on it */
   GArray *next;              /* of Pair: a sign, and what is asked next */
+  GArray *outcomes;          /* of Pair: a sign, and a fact that says how it ended */
   GArray *counts_as;         /* of Pair: a general fact, and one that counts as it */
   guint64 *particular_words; /* the second fact of each of those pairs */
   guint n_flag_words;
@@ -57,6 +58,7 @@ safeguard_signs_free (SafeguardSigns *self)
   safeguard_vocabulary_unref (self->lowest);
   safeguard_vocabulary_unref (self->vocabulary);
   g_array_unref (self->asks);
+  g_array_unref (self->outcomes);
   g_array_unref (self->valued);
   g_array_unref (self->kinds);
   g_array_unref (self->over);
@@ -264,6 +266,21 @@ read_harm (SafeguardSigns *self, const SafeguardNode *node, SafeguardIssueLog *l
   read_roles (self->family, safeguard_node_get (node, "family"), log);
 }
 
+/* Most of the facts that are asked next make a sign more serious, and so never expire. */
+static void
+list_outcomes (SafeguardSigns *self)
+{
+  g_array_append_vals (self->outcomes, self->over->data, self->over->len);
+  g_array_append_vals (self->outcomes, self->needs->data, self->needs->len);
+  for (guint i = 0; i < self->next->len; i++)
+    {
+      const Pair *pair = &g_array_index (self->next, Pair, i);
+
+      if (strcmp (safeguard_vocabulary_get_ids (self->vocabulary)[pair->other], "child-back") == 0)
+        g_array_append_vals (self->outcomes, pair, 1);
+    }
+}
+
 SafeguardSigns *
 safeguard_signs_compile (SafeguardLayers *layers,
                          SafeguardVocabulary *lowest,
@@ -283,6 +300,7 @@ safeguard_signs_compile (SafeguardLayers *layers,
   self->next = g_array_new (FALSE, FALSE, sizeof (Pair));
   self->n_flag_words = safeguard_vocabulary_get_n_flag_words (vocabulary);
   self->n_known_words = safeguard_vocabulary_get_n_values_known_words (vocabulary);
+  self->outcomes = g_array_new (FALSE, FALSE, sizeof (Pair));
   self->counts_as = g_array_new (FALSE, FALSE, sizeof (Pair));
   self->particular_words = g_new0 (guint64, self->n_flag_words + 1);
   self->ask_words = g_new0 (guint64, self->n_flag_words + 1);
@@ -321,6 +339,7 @@ safeguard_signs_compile (SafeguardLayers *layers,
       add_pair (lowest, safeguard_vocabulary_get_fact (vocabulary, pair->fact)->id,
                 safeguard_vocabulary_get_fact (vocabulary, pair->other)->id, self->over_in_law);
     }
+  list_outcomes (self);
 
   return self;
 }
@@ -535,30 +554,17 @@ is_name_of (const SafeguardSigns *self, guint fact, guint sign)
   return fact == sign || (also != NULL && g_strv_contains (also, ids[fact]));
 }
 
-/* Most of the facts that are asked next make a sign more serious, and so never expire. */
-static gboolean
-is_outcome_pair (const SafeguardSigns *self, const GArray *list, const Pair *pair)
-{
-  return list != self->next
-         || strcmp (safeguard_vocabulary_get_ids (self->vocabulary)[pair->other], "child-back")
-                == 0;
-}
-
 gboolean
 safeguard_signs_is_outcome (const SafeguardSigns *self, int fact, int sign)
 {
-  const GArray *const lists[] = {self->over, self->needs, self->next};
+  for (guint i = 0; i < self->outcomes->len; i++)
+    {
+      const Pair *pair = &g_array_index (self->outcomes, Pair, i);
 
-  for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
-    for (guint j = 0; j < lists[i]->len; j++)
-      {
-        const Pair *pair = &g_array_index (lists[i], Pair, j);
-
-        if ((fact == SAFEGUARD_NO_FACT || pair->other == (guint)fact)
-            && is_outcome_pair (self, lists[i], pair)
-            && (sign == SAFEGUARD_NO_FACT || is_name_of (self, (guint)sign, pair->fact)))
-          return TRUE;
-      }
+      if ((fact == SAFEGUARD_NO_FACT || pair->other == (guint)fact)
+          && (sign == SAFEGUARD_NO_FACT || is_name_of (self, (guint)sign, pair->fact)))
+        return TRUE;
+    }
 
   return FALSE;
 }
