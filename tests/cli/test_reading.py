@@ -42,8 +42,8 @@ class Encodings(CommandTest):
                 self.assertEqual(self.run_command('assess', *STOCKPORT, file), clean)
 
     def test_a_served_request(self):
-        request = {'safeguard-request': 1, 'verb': 'record-open', 'policy': 'leeds', 'kind': 'fund', 'id': '2025–26 (£)',
-                   'now': '2026-12-01T10:00'}
+        request = {'safeguard-request': 1, 'verb': 'record-open', 'policy': 'leeds', 'kind': 'fund',
+                   'id': '2025–26 (£)', 'now': '2026-12-01T10:00'}
         line = json.dumps(request, ensure_ascii=False).encode('cp1252')
         done = subprocess.run([PROGRAM, 'serve'], input=line, capture_output=True, check=True)
         self.assertEqual(json.loads(done.stdout)['id'], request['id'])

@@ -309,4 +309,17 @@ await test('the year and the report take records', () => {
     assertEqual(JSON.parse(leeds.report([record], {year: '2026-27'}).to_json()).year, '2026-27');
 });
 
+await test('a mapping in Windows-1252 and UTF-8', () => {
+    const encode = text => new TextEncoder().encode(text);
+    const mapping = encode(`safeguard-mapping: 1
+source: bank
+columns: {date: Date, description: Details, amount: Amount}
+rules:
+  - {when: {description: {contains: Zoë~s}}, then: {type: received, from: police}}
+`).map(byte => byte === '~'.charCodeAt(0) ? 0xe9 : byte);
+    const fund = leeds.create('fund');
+    fund.import_extract(mapping, encode('Date,Details,Amount\n2026-04-03,Zoëés,138.00\n'));
+    assertEqual(stored(fund).events.map(event => event.pence), [13800]);
+});
+
 done();
