@@ -86,40 +86,56 @@ get_type (const Place *place)
   return place->fields != NULL ? place->fields->type : place->type;
 }
 
-static When
-decide_when (const SafeguardKind *kind, const Place *place)
+/* The fields that belong to the library or the application, or that have their own rules. */
+static gboolean
+is_exempt (const SafeguardKind *kind, const char *type, const char *name)
 {
   static const char *const ours[] = {SAFEGUARD_FIELD_CORRECTS, SAFEGUARD_FIELD_REASON,
                                      SAFEGUARD_FIELD_RECORDED_BY, SAFEGUARD_FIELD_ENTERED_AS, NULL};
+
+  return !safeguard_text_reading_covers (kind, type, name) || g_str_has_prefix (name, "x-")
+         || g_strv_contains (ours, name);
+}
+
+static When
+decide_when (const SafeguardKind *kind, const Place *place)
+{
   const SafeguardField *field = place->field;
-  gboolean is_prose = field != NULL && safeguard_field_is_prose (field);
+
+  /* The entry may have another name of its type. */
+  if (!g_str_equal (get_type (place), place->type)
+      && is_exempt (kind, get_type (place), place->name))
+    return READ_NEVER;
+  if (field != NULL && safeguard_field_is_prose (field))
+    return READ_PROSE;
+
   gboolean rejects_words
       = field == NULL
         || (field->type >= SAFEGUARD_FIELD_INTEGER && field->type <= SAFEGUARD_FIELD_BOOLEAN
             && !field->is_open && !field->is_derived);
 
-  if ((!is_prose && !rejects_words) || g_str_has_prefix (place->name, "x-")
-      || g_strv_contains (ours, place->name)
-      || !safeguard_text_reading_covers (kind, get_type (place), place->name))
-    return READ_NEVER;
-
-  return is_prose ? READ_PROSE : READ_SEVERAL_WORDS;
+  return rejects_words ? READ_SEVERAL_WORDS : READ_NEVER;
 }
 
-/* Returns NULL if there is no policy. */
-static const Place *
-find_place (Reader *self, SafeguardEvent *event, const char *name)
+static gboolean
+find_policy (Reader *self)
 {
-  Place key = {safeguard_event_get_event_type (event), name, safeguard_event_names_action (event)};
-
   if (self->policy == NULL)
     self->policy = safeguard_area_record_find_policy (self->record, self->at.day, NULL);
   /* A transferred record can be evaluated before its new area had any rules. */
-  if (self->policy == NULL)
+  if (self->policy == NULL && self->error == NULL)
     self->policy = safeguard_area_record_find_policy (
         self->record, safeguard_area_get_now (self->record->area).day, &self->error);
-  if (self->policy == NULL)
-    return NULL;
+
+  return self->policy != NULL;
+}
+
+static const Place *
+find_place (Reader *self, SafeguardEvent *event, const char *name)
+{
+  Place key = {safeguard_event_get_event_type (event), name, safeguard_event_names_action (event),
+               .when = READ_NEVER};
+
   if (self->places == NULL)
     self->places = g_hash_table_new_full (hash_place, is_same_place, free_place, NULL);
 
@@ -128,11 +144,14 @@ find_place (Reader *self, SafeguardEvent *event, const char *name)
   if (place != NULL)
     return place;
   place = g_memdup2 (&key, sizeof key);
+  g_hash_table_add (self->places, place);
+  /* The largest tables of fields are exempt, and are slow to make. */
+  if (is_exempt (self->record->kind, place->type, name) || !find_policy (self))
+    return place;
   place->fields
       = safeguard_area_record_describe_stored (self->record, self->policy, self->at, event);
   place->field = place->fields != NULL ? safeguard_fields_find (place->fields, name) : NULL;
   place->when = decide_when (self->record->kind, place);
-  g_hash_table_add (self->places, place);
 
   return place;
 }
@@ -143,21 +162,20 @@ may_be_text (const SafeguardNode *value)
 {
   return value->kind == SAFEGUARD_NODE_SCALAR && value->text[0] != '\0'
          && !(g_ascii_isdigit (value->text[0]) && strpbrk (value->text, " \t\n") == NULL)
-         && !g_str_equal (value->text, "yes") && !g_str_equal (value->text, "no");
+         && !g_str_equal (value->text, "yes") && !g_str_equal (value->text, "no")
+         && !g_str_equal (value->text, "true");
 }
 
 /* Returns the place of @value if it is text with no reading, and otherwise NULL. */
 static const Place *
 find_unread (Reader *self, SafeguardEvent *event, const SafeguardNode *value)
 {
-  if (self->error != NULL || !may_be_text (value)
-      || safeguard_text_reading_peek_name (event, value->key) != NULL
-      || g_str_equal (value->text, SAFEGUARD_ERASED_TEXT))
+  if (!may_be_text (value) || safeguard_text_reading_peek_name (event, value->key) != NULL)
     return NULL;
 
   const Place *place = find_place (self, event, value->key);
 
-  if (place == NULL || place->when == READ_NEVER)
+  if (place->when == READ_NEVER || g_str_equal (value->text, SAFEGUARD_ERASED_TEXT))
     return NULL;
   if (place->when == READ_PROSE)
     return safeguard_text_reading_is_reference (value) ? NULL : place;
