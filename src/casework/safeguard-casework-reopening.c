@@ -9,12 +9,12 @@ safeguard_casework_resume_task (SafeguardCasework *self, SafeguardCaseTask *task
     g_queue_unlink (&task->queue->dropped, &task->link);
   g_queue_push_tail_link (&task->queue->tasks, &task->link);
   self->n_resumed++;
-  safeguard_casework_note_progress (self, task->report);
   task->ended_by = NULL;
-  task->is_dropped = task->is_drifting = FALSE;
+  safeguard_casework_note_revival (self, task);
+  task->is_dropped = task->is_drifting = task->is_in_backlog = FALSE;
   if (task->report == NULL || !task->step->is_response)
     return;
-  task->report->n_responses++;
+  safeguard_casework_count_response (self, task->report, 1);
   task->report->is_dismissed = FALSE;
   safeguard_casework_restore_warning (self, task->report);
 }

@@ -185,7 +185,7 @@ is_up_to_date (SafeguardCasework *self, const SafeguardCaseTask *task)
 gboolean
 safeguard_casework_is_steady (SafeguardCasework *self, const SafeguardCaseReport *report)
 {
-  for (const SafeguardCaseTask *task = report->tasks; task != NULL; task = task->next_of_report)
+  for (const SafeguardCaseTask *task = report->live_tasks; task != NULL; task = task->next_live)
     {
       gboolean is_open = task->ended_by == NULL;
       gboolean can_end = is_open || (task->is_dropped && task->ended_by->at.day >= self->at.day);

@@ -16,11 +16,78 @@ applies (const SafeguardCasework *self,
          && safeguard_casework_report_is (self, report, term);
 }
 
+/* --- the warnings that have returned */
+
+static void
+share_warning (SafeguardCasework *self, SafeguardCaseReport *report)
+{
+  SafeguardReturnedWarnings *returned = &self->returned;
+  GSList *link = safeguard_casework_allocate (self, sizeof (GSList));
+
+  *link = (GSList){report, returned->reports};
+  returned->reports = link;
+  returned->n_reports++;
+  returned->last_entered = MAX (returned->last_entered, report->entered);
+  returned->last_day = MAX (returned->last_day, report->entry->at.day);
+  report->shares_warning = TRUE;
+  report->returns_before = 0;
+}
+
+void
+safeguard_casework_separate_warning (SafeguardCasework *self, SafeguardCaseReport *report)
+{
+  self->returned.n_reports--;
+  report->shares_warning = FALSE;
+  report->is_lifted = self->returned.is_lifted;
+  report->returns_before = self->returned.returns_before;
+  g_ptr_array_add (report->is_lifted ? self->lifted : self->unlifted, report);
+}
+
+static void
+separate_all (SafeguardCasework *self)
+{
+  for (const GSList *link = self->returned.reports; link != NULL; link = link->next)
+    if (((SafeguardCaseReport *)link->data)->shares_warning)
+      safeguard_casework_separate_warning (self, link->data);
+  self->returned = (SafeguardReturnedWarnings){NULL};
+}
+
+/* The day from which a warning that is lifted now cannot return, or 0 if it never can. */
+static SafeguardDayNumber
+find_end_of_return (const SafeguardCasework *self)
+{
+  return self->closure != NULL ? safeguard_casework_add_months (self->at.day, RETURN_MONTHS) : 0;
+}
+
+/* If the entry being read may treat them differently, this separates them instead. */
+static void
+lift_returned (SafeguardCasework *self)
+{
+  SafeguardReturnedWarnings *returned = &self->returned;
+
+  if (returned->n_reports == 0 || returned->is_lifted)
+    return;
+  if (self->entry->entered <= returned->last_entered || self->entry->at.day <= returned->last_day
+      || safeguard_casework_find_extent (self, self->rules->terms[SAFEGUARD_TERM_WARNING_ENDS],
+                                         NULL)
+             != SAFEGUARD_FOR_ALL)
+    {
+      separate_all (self);
+      return;
+    }
+  returned->is_lifted = self->entry->has_effect = TRUE;
+  returned->returns_before = find_end_of_return (self);
+}
+
+/* --- lifting and restoring */
+
 static void
 lift_warnings (SafeguardCasework *self)
 {
+  SafeguardDayNumber returns_before = find_end_of_return (self);
   guint n = 0;
 
+  lift_returned (self);
   for (guint i = 0; i < self->unlifted->len; i++)
     {
       SafeguardCaseReport *report = self->unlifted->pdata[i];
@@ -31,9 +98,9 @@ lift_warnings (SafeguardCasework *self)
           continue;
         }
       report->is_lifted = self->entry->has_effect = TRUE;
-      if (self->closure == NULL)
+      if (returns_before == 0)
         continue;
-      report->returns_before = safeguard_casework_add_months (self->at.day, RETURN_MONTHS);
+      report->returns_before = returns_before;
       g_ptr_array_add (self->lifted, report);
     }
   g_ptr_array_set_size (self->unlifted, (int)n);
@@ -48,6 +115,8 @@ clear_family (SafeguardCasework *self)
 
       if (!report->is_cleared)
         report->is_cleared = applies (self, report, SAFEGUARD_TERM_FAMILY_CLEARED);
+      if (report->is_cleared && report->shares_warning)
+        safeguard_casework_separate_warning (self, report);
     }
 }
 
@@ -63,11 +132,20 @@ safeguard_casework_restore_warning (SafeguardCasework *self, SafeguardCaseReport
 static void
 restore_recent_warnings (SafeguardCasework *self)
 {
+  if (self->returned.is_lifted && self->at.day >= self->returned.returns_before)
+    separate_all (self);
+  self->returned.is_lifted = FALSE;
+  self->returned.returns_before = 0;
   for (guint i = 0; i < self->lifted->len; i++)
     {
       SafeguardCaseReport *report = self->lifted->pdata[i];
 
-      if (!report->is_cleared && self->at.day < report->returns_before)
+      if (report->is_cleared || self->at.day >= report->returns_before)
+        continue;
+      /* An entry on the report's own day may not cover it. */
+      if (report->n_responses == 0 && report->entry->at.day < self->at.day)
+        share_warning (self, report);
+      else
         safeguard_casework_restore_warning (self, report);
     }
   /* The others are cleared or too old, and cannot return later either. */
@@ -89,6 +167,9 @@ static gboolean
 warns (const SafeguardCasework *self, const SafeguardCaseReport *report)
 {
   const SafeguardReportMeaning *meaning = &report->meaning;
+  gboolean is_lifted = report->shares_warning ? self->returned.is_lifted : report->is_lifted;
+  SafeguardDayNumber returns_before
+      = report->shares_warning ? self->returned.returns_before : report->returns_before;
 
   if (meaning->answer->tell_family <= SAFEGUARD_TELL_FAMILY_YES)
     return FALSE;
@@ -97,9 +178,8 @@ warns (const SafeguardCasework *self, const SafeguardCaseReport *report)
   if (report->is_dismissed)
     return FALSE;
   /* Work that outlasts a closure still needs the warning. */
-  if (report->is_lifted
-      && (report->is_cleared || report->returns_before == 0
-          || !safeguard_casework_has_work (self, report)))
+  if (is_lifted
+      && (report->is_cleared || returns_before == 0 || !safeguard_casework_has_work (self, report)))
     return FALSE;
   return (meaning->answer->names_warning
           || safeguard_casework_report_is (self, report, SAFEGUARD_TERM_WARNING_LASTS))

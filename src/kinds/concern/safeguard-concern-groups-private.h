@@ -35,6 +35,9 @@ void safeguard_worry_split_group (SafeguardConcernFile *file,
                                   SafeguardDayNumber day);
 /* Reads the group of @leader again. Returns FALSE, and changes nothing, if its meaning is new. */
 gboolean safeguard_worry_refresh_group (SafeguardConcernFile *file, SafeguardWorry *leader);
+/* Takes out of the file's pool each worry that a later member of its group can stand for, and puts
+ * the rest in order. It comes back when that may no longer be true. */
+void safeguard_concern_shorten_pool (SafeguardConcernFile *file);
 /* Lets a new or revised worry join a group, once a later day has begun. */
 void safeguard_worry_seek_group (SafeguardConcernFile *file, SafeguardWorry *worry);
 /* Call it once the entries have been read. */

@@ -7,6 +7,8 @@
 
 /* How many times answers look at a worry before any are grouped. */
 #define MIN_VISITS 200
+/* Reading a longer pool counts towards those. */
+#define MAX_SHORT_POOL 8
 
 struct _SafeguardWorryGroups
 {
@@ -69,6 +71,14 @@ catch_up (SafeguardConcernFile *file, SafeguardWorry *follower, const SafeguardW
   safeguard_worry_seek_group (file, follower);
 }
 
+static void
+return_to_pool (SafeguardConcernFile *file, SafeguardWorry *worry)
+{
+  if (worry->is_parked)
+    g_ptr_array_add (file->pool, worry);
+  worry->is_parked = FALSE;
+}
+
 void
 safeguard_worry_leave_group (SafeguardConcernFile *file, SafeguardWorry *worry)
 {
@@ -79,11 +89,13 @@ safeguard_worry_leave_group (SafeguardConcernFile *file, SafeguardWorry *worry)
   g_sequence_remove (g_steal_pointer (&worry->place));
   safeguard_concern_retest_worry (file, worry);
   safeguard_worry_seek_group (file, worry);
+  return_to_pool (file, worry);
   if (g_sequence_is_empty (group->members))
     {
       free_group (file, group);
       return;
     }
+  return_to_pool (file, get_last (group));
   worry->details.facts = safeguard_facts_copy (worry->details.facts);
   if (worry != group->leader)
     catch_up (file, worry, group->leader);
@@ -171,6 +183,7 @@ make_key (const SafeguardConcernFile *file,
                           find_action (file, worry, file->acceptances),
                           (gsize)safeguard_concern_entry_is_by_outsider (file, worry->entry),
                           (gsize)worry->is_reviewed,
+                          (gsize)worry->is_pooled,
                           (gsize)worry->has_implied_sign};
   GString *key = g_string_new_len ((const char *)values, sizeof values);
 
@@ -301,16 +314,10 @@ start_grouping (SafeguardConcernFile *file)
     safeguard_worry_seek_group (file, file->worries->pdata[i]);
 }
 
-void
-safeguard_concern_update_groups (SafeguardConcernFile *file)
+static void
+remove_progressed (SafeguardConcernFile *file)
 {
-  if (file->n_visits < MIN_VISITS)
-    return;
-  if (file->groups == NULL)
-    start_grouping (file);
-
-  GPtrArray *progressed = file->casework->progressed, *seekers = file->groups->seekers;
-  guint n_waiting = 0;
+  GPtrArray *progressed = file->casework->progressed;
 
   for (guint i = 0; i < progressed->len; i++)
     {
@@ -318,6 +325,20 @@ safeguard_concern_update_groups (SafeguardConcernFile *file)
       safeguard_worry_seek_group (file, progressed->pdata[i]);
     }
   g_ptr_array_set_size (progressed, 0);
+}
+
+void
+safeguard_concern_update_groups (SafeguardConcernFile *file)
+{
+  if (file->n_visits < MIN_VISITS)
+    return;
+  if (file->groups == NULL)
+    start_grouping (file);
+  remove_progressed (file);
+
+  GPtrArray *seekers = file->groups->seekers;
+  guint n_waiting = 0;
+
   for (guint i = 0; i < seekers->len; i++)
     {
       SafeguardWorry *worry = seekers->pdata[i];
@@ -329,6 +350,35 @@ safeguard_concern_update_groups (SafeguardConcernFile *file)
         place_worry (file, worry);
     }
   g_ptr_array_set_size (seekers, (int)n_waiting);
+}
+
+static int
+compare_pooled (gconstpointer a, gconstpointer b)
+{
+  return compare_positions (*(gpointer const *)a, *(gpointer const *)b, NULL);
+}
+
+void
+safeguard_concern_shorten_pool (SafeguardConcernFile *file)
+{
+  GPtrArray *pool = file->pool;
+  guint n = 0;
+
+  file->n_visits += pool->len > MAX_SHORT_POOL ? pool->len : 0;
+  if (file->groups == NULL)
+    return;
+  remove_progressed (file);
+  for (guint i = 0; i < pool->len; i++)
+    {
+      SafeguardWorry *worry = pool->pdata[i];
+
+      worry->is_parked = worry->group != NULL && get_last (worry->group) != worry
+                         && !safeguard_case_report_is_history (&worry->report);
+      if (!worry->is_parked)
+        pool->pdata[n++] = worry;
+    }
+  g_ptr_array_set_size (pool, (int)n);
+  g_ptr_array_sort (pool, compare_pooled);
 }
 
 void

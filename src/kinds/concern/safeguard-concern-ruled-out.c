@@ -129,6 +129,7 @@ safeguard_concern_finish_finding_out (SafeguardConcernFile *file)
         g_queue_unlink (&task->queue->tasks, &task->link);
       task->ended_by = answer;
       task->is_done = has_finished = TRUE;
+      safeguard_casework_note_revival (file->casework, task);
     }
   return has_finished;
 }
