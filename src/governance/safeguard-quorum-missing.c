@@ -342,7 +342,9 @@ try_sets (Search *search, guint from, guint left)
       return;
     }
 
-  for (guint i = from; i < search->steps->len && search->budget > 0; i++)
+  /* One way more than can be listed shows that the list is not complete. */
+  for (guint i = from;
+       i < search->steps->len && search->budget > 0 && search->ways->len <= MAX_WAYS; i++)
     {
       gboolean again = g_array_index (search->steps, Step, i).kind == STEP_ANYBODY;
 
