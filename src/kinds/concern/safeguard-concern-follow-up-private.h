@@ -28,7 +28,9 @@ typedef enum
 SafeguardFormReach safeguard_concern_find_reach (const SafeguardConcernFile *file,
                                                  const SafeguardConcernEntry *entry);
 /* Returns FALSE only if @worry is in a group, and such a "no" would do no more than revise it. */
-gboolean safeguard_worry_is_in_reach (const SafeguardWorry *worry, SafeguardFormReach reach);
+gboolean safeguard_worry_is_in_reach (const SafeguardConcernFile *file,
+                                      const SafeguardWorry *worry,
+                                      SafeguardFormReach reach);
 /* Makes later answers look at @worry again. Call it whenever a worry is added or changes. */
 void safeguard_worry_note_change (SafeguardConcernFile *file, SafeguardWorry *worry);
 /* Remembers that @entry's "no" to @fact did not count for @worry, unless it is on a routine form or

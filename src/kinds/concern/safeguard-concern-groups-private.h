@@ -38,7 +38,7 @@ gboolean safeguard_worry_refresh_group (SafeguardConcernFile *file, SafeguardWor
 /* Takes out of the file's pool each worry that a later member of its group can stand for, and puts
  * the rest in order. It comes back when that may no longer be true. */
 void safeguard_concern_shorten_pool (SafeguardConcernFile *file);
-/* Lets a new or revised worry join a group, once a later day has begun. */
+/* Lets a new or revised worry join a group before a later entry's answers. */
 void safeguard_worry_seek_group (SafeguardConcernFile *file, SafeguardWorry *worry);
 /* Call it once the entries have been read. */
 void safeguard_concern_clear_groups (SafeguardConcernFile *file);

@@ -14,9 +14,11 @@ struct _SafeguardWorryGroups
 {
   GHashTable *by_key;
   GPtrArray *seekers; /* the worries that may now be able to join a group */
-  /* For each position in the order of reading: when the first of the entries from that day on was
+  /* For each position in the order of reading: when the first of the entries still to be read was
    * entered. */
   guint *first_entered;
+  SafeguardDayNumber day; /* of the last update */
+  GPtrArray *of_day;      /* the worries of that day that have joined a group */
 };
 
 /* --- leaving */
@@ -163,7 +165,7 @@ find_action (const SafeguardConcernFile *file,
   return entered < file->groups->first_entered[file->casework->entry->position] ? 0 : entered;
 }
 
-/* Everything about @worry that a later day's answer, or reading it again, depends on. Only reports
+/* Everything about @worry that a later answer, or reading it again, depends on. Only reports
  * with the same details share an @answer. (transfer full) */
 static GBytes *
 make_key (const SafeguardConcernFile *file,
@@ -171,6 +173,7 @@ make_key (const SafeguardConcernFile *file,
           const SafeguardFirstAnswer *answer)
 {
   const SafeguardCaseReport *report = &worry->report;
+  const SafeguardMoment *at = &report->entry->at;
   const char *role
       = safeguard_concern_read_role (file, worry->entry->entry.event, SAFEGUARD_FACT_REPORTER);
   const gsize values[] = {(gsize)answer,
@@ -187,6 +190,10 @@ make_key (const SafeguardConcernFile *file,
                           (gsize)worry->has_implied_sign};
   GString *key = g_string_new_len ((const char *)values, sizeof values);
 
+  /* An answer on the report's own day has other rules, and may be timed before it. */
+  if (at->day == file->groups->day)
+    g_string_append_printf (key, "%" G_GINT64_FORMAT, at->has_time ? at->instant : 0);
+  g_string_append_c (key, '\0');
   g_string_append (key, role != NULL ? role : "");
   g_string_append_c (key, '\0');
   if (worry->unused != NULL)
@@ -273,33 +280,58 @@ place_worry (SafeguardConcernFile *file, SafeguardWorry *worry)
   const SafeguardFirstAnswer *answer
       = worry->group != NULL ? worry->report.meaning.answer : find_same_answer (file, worry);
 
-  if (answer != NULL)
-    join (file, worry, make_key (file, worry, answer));
+  if (answer == NULL)
+    return;
+  if (worry->group == NULL && worry->entry->entry.at.day == file->groups->day)
+    g_ptr_array_add (file->groups->of_day, worry);
+  join (file, worry, make_key (file, worry, answer));
 }
 
-/* Whether every entry from the current one on covers @worry, and is on a later day. */
+/* Whether every entry from the current one on was entered after @worry. */
 static gboolean
 is_past (const SafeguardConcernFile *file, const SafeguardWorry *worry)
 {
-  const SafeguardCaseEntry *entry = file->casework->entry;
-
-  return worry->entry->entry.at.day < entry->at.day
-         && worry->report.entered < file->groups->first_entered[entry->position];
+  return worry->report.entered < file->groups->first_entered[file->casework->entry->position];
 }
 
-/* A day's entries can still change places, so they all get the same number. (transfer full) */
+/* (transfer full) */
 static guint *
 list_first_entered (const GPtrArray *entries)
 {
   SafeguardCaseEntry **all = (SafeguardCaseEntry **)entries->pdata;
-  guint *first = g_new (guint, entries->len), lowest = G_MAXUINT;
+  guint *first = g_new (guint, entries->len), lowest = G_MAXUINT, waiting = G_MAXUINT;
 
   for (guint i = entries->len; i-- > 0;)
     first[i] = lowest = MIN (lowest, all[i]->entered);
-  for (guint i = 1; i < entries->len; i++)
-    if (all[i]->at.day == all[i - 1]->at.day)
-      first[i] = first[i - 1];
+  /* The engine can still move an entry that waits for another, as far as the end of its day. */
+  for (guint i = 0; i < entries->len; i++)
+    {
+      if (i > 0 && all[i]->at.day != all[i - 1]->at.day)
+        waiting = G_MAXUINT;
+      if (all[i]->rule != NULL && all[i]->rule->waits_for != NULL)
+        waiting = MIN (waiting, all[i]->entered);
+      first[i] = MIN (first[i], waiting);
+    }
   return first;
+}
+
+/* Lets the last day's groups merge with older ones. */
+static void
+start_day (SafeguardConcernFile *file)
+{
+  GPtrArray *worries = file->groups->of_day;
+
+  for (guint i = 0; i < worries->len; i++)
+    {
+      SafeguardWorryGroup *group = ((SafeguardWorry *)worries->pdata[i])->group;
+
+      if (group == NULL)
+        continue;
+      remove_key (file, group);
+      safeguard_worry_seek_group (file, group->leader);
+    }
+  g_ptr_array_set_size (worries, 0);
+  file->groups->day = file->casework->entry->at.day;
 }
 
 static void
@@ -308,7 +340,8 @@ start_grouping (SafeguardConcernFile *file)
   file->groups = g_new (SafeguardWorryGroups, 1);
   *file->groups = (SafeguardWorryGroups){
       g_hash_table_new_full (g_bytes_hash, g_bytes_equal, (GDestroyNotify)g_bytes_unref, NULL),
-      g_ptr_array_new (), list_first_entered (file->casework->entries)};
+      g_ptr_array_new (), list_first_entered (file->casework->entries),
+      .of_day = g_ptr_array_new ()};
   file->casework->progressed = g_ptr_array_new ();
   for (guint i = 0; i < file->worries->len; i++)
     safeguard_worry_seek_group (file, file->worries->pdata[i]);
@@ -335,6 +368,8 @@ safeguard_concern_update_groups (SafeguardConcernFile *file)
   if (file->groups == NULL)
     start_grouping (file);
   remove_progressed (file);
+  if (file->casework->entry->at.day != file->groups->day)
+    start_day (file);
 
   GPtrArray *seekers = file->groups->seekers;
   guint n_waiting = 0;
@@ -390,6 +425,7 @@ safeguard_concern_clear_groups (SafeguardConcernFile *file)
     safeguard_worry_break_up_group (file, file->worries->pdata[i]);
   g_hash_table_unref (file->groups->by_key);
   g_ptr_array_unref (file->groups->seekers);
+  g_ptr_array_unref (file->groups->of_day);
   g_free (file->groups->first_entered);
   g_clear_pointer (&file->groups, g_free);
   g_clear_pointer (&file->casework->progressed, g_ptr_array_unref);
