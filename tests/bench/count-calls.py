@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """count-calls.py BUILD [EARLIER-BUILD]: counts instructions with Valgrind, so a busy machine changes nothing.
 
-It compares each handle with the same record, and a concern of many forms with one that has a tenth as many.
+It compares each handle with the same record, and each shape of concern with one that has a tenth of its entries.
 With EARLIER-BUILD, it runs the same program with that folder's library too. Give both builds the same options.
 It fails if a ratio is over its limit.
 """
@@ -12,26 +12,20 @@ import re
 import subprocess
 import sys
 import tempfile
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from datetime import date, timedelta
 from pathlib import Path
 
 from calls import WITH_HANDLE, find_program, make_environment
+from concern_shapes import Cycle, Event, PLAN, SHAPES, form, list_events
 
 MAX_BESIDE_RECORD, MAX_BESIDE_EARLIER, MAX_GROWTH = 2, 1.1, 13
-MAX_QUADRATIC_GROWTH = 10 ** 2  # for forms that have each open report read again
 FIRST_DAY, DAYS = date(2024, 1, 1), 1080
-SIGNS = ['self-harm', 'exploitation', 'goes-missing', 'domestic-abuse']
-NO = dict.fromkeys(['immediate-danger', 'abuse', 'sexual-abuse', 'radicalisation', *SIGNS], 'no')
-POLICE_REPORT = {'reporter': 'police-officer', 'domestic-abuse': 'yes'}
-PLAN = ['referral-received', 'referral-decided', 'strategy-discussion', 'section-47-enquiry-completed',
-        'assessment-completed', 'initial-conference-held']
 LIST_QUESTIONS = '''
 import json, safeguard
 fields = safeguard.Area.open('kent').create('concern').describe('facts')['properties']
 print(*(name for name, field in fields.items() if '"yes"' in json.dumps(field) and name != 'happened-again'))
 '''
-Form = Callable[[int], dict[str, str]]
 Ratio = tuple[str, float, float]  # with its title and its limit
 
 
@@ -55,11 +49,9 @@ def compare_handles(build: Path, earlier: Path | None) -> Iterator[Ratio]:
         yield f'{WITH_HANDLE["level"]}: now / earlier', counts['handle:level'] / before, MAX_BESIDE_EARLIER
 
 
-def write_concern(path: Path, form: Form, n_forms: int) -> str:
-    """Writes a child's protection plan with that many forms, and returns its job."""
-    entries = [(0, {'type': 'facts', 'record-keeper': 'social-worker', 'neglect': 'yes'}),
-               *((0, {'type': event}) for event in PLAN),
-               *((1 + number * DAYS // n_forms, {'type': 'facts', **form(number)}) for number in range(n_forms))]
+def write_concern(path: Path, shape: tuple[list[Event], Cycle], size: int) -> str:
+    """Writes a concern with about that many entries, and returns its job."""
+    entries = list_events(shape, size, DAYS)
     events = [{'id': f'e{number}', 'at': str(FIRST_DAY + timedelta(days)),
                'recorded': f'{FIRST_DAY + timedelta(days)}T16:00:00Z', **fields}
               for number, (days, fields) in enumerate(entries)]
@@ -67,21 +59,15 @@ def write_concern(path: Path, form: Form, n_forms: int) -> str:
     return f'stored:{path}'
 
 
-def compare_forms(build: Path) -> Iterator[Ratio]:
+def compare_shapes(build: Path) -> Iterator[Ratio]:
     questions = subprocess.check_output([sys.executable, '-c', LIST_QUESTIONS], env=make_environment(build), text=True)
-    shapes: dict[str, tuple[int, float, Form]] = {
-        'whole forms with blanks': (
-            40, MAX_GROWTH, lambda _: {**dict.fromkeys(questions.split(), 'unknown'), 'neglect': 'yes'}),
-        'short forms with one "yes"': (100, MAX_GROWTH, lambda _: {**NO, 'neglect': 'yes'}),
-        'short forms with a different "yes"': (
-            100, MAX_GROWTH, lambda number: {**NO, SIGNS[number % len(SIGNS)]: 'yes'}),
-        'short forms and police reports in turn': (
-            60, MAX_QUADRATIC_GROWTH, lambda number: POLICE_REPORT if number % 2 else {**NO, 'neglect': 'yes'})}
-    for title, (size, limit, form) in shapes.items():
+    whole_form = form({**dict.fromkeys(questions.split(), 'unknown'), 'neglect': 'yes'})
+    for name, shape in {'whole-forms': (PLAN, lambda _: [whole_form]), **SHAPES}.items():
+        size = 40 if name == 'whole-forms' else 150
         with tempfile.TemporaryDirectory() as folder:
-            jobs = [write_concern(Path(folder, str(n_forms)), form, n_forms) for n_forms in (size, size * 10)]
+            jobs = [write_concern(Path(folder, str(n)), shape, n) for n in (size, size * 10)]
             few, many = count(build, build, jobs).values()
-        yield f'{size * 10} / {size} {title}', many / few, limit
+        yield f'{size * 10} / {size} entries: {name}', many / few, MAX_GROWTH
 
 
 def main() -> int:
@@ -91,7 +77,7 @@ def main() -> int:
     if earlier is not None and not (earlier / 'src' / 'libsafeguard-1.so.0').exists():
         sys.exit(f'{earlier} has no library. Give the build folder of the earlier version.')
     is_over = False
-    for ratios in compare_handles(build, earlier), compare_forms(build):
+    for ratios in compare_handles(build, earlier), compare_shapes(build):
         for title, ratio, limit in ratios:
             print(f'{title:50} {ratio:6.2f}  {"OVER" if ratio > limit else "within"} {limit}', flush=True)
             is_over |= ratio > limit

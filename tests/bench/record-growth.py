@@ -18,12 +18,14 @@ from datetime import date
 from pathlib import Path
 from typing import Any
 
+from concern_shapes import SHAPES, list_events
+
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / 'walk'))
 import safeguard  # noqa: E402
 from history import DAY, Entry, History, Json, KINDS, MovingArea, PARTNERS, SETTINGS, area_of  # noqa: E402
 from user import NOTES, NOTIFIABLE, fill  # noqa: E402
 
-LIMITS = {'fund': 1_000_000, 'audit': 100_000}
+LIMITS = {'fund': 1_000_000, 'audit': 100_000, 'no-and-unknown': 2000, 'changing-blanks': 1500}  # by kind or shape
 FIRST_DAY, DAYS = date(2026, 10, 1), 700
 EPISODES = {
     'concern': ('note', 'observed', 'judgement', 'referral-received', 'strategy-discussion', 'facts',
@@ -87,7 +89,13 @@ def make_entries(kind: str, shape: str, size: int) -> Iterator[Entry]:
     """'long' repeats a few types of event, 'episodes' closes and reopens a case, and 'mixed' uses every type.
 
     The last two have corrections, retractions, late entries and finished steps. The library rejects some entries.
+    A concern also has the shapes in concern_shapes.py.
     """
+    if shape in SHAPES:
+        for number, (days, event) in enumerate(list_events(SHAPES[shape], size, DAYS)):
+            fields = {name: value for name, value in event.items() if name != 'type'}
+            yield Entry(f'w{number}', event['type'], fields, FIRST_DAY + days * DAY)
+        return
     if shape == 'long':
         per_name = len(long_record(kind, 300)) // 300
         for number, (act, fields) in enumerate(long_record(kind, size // per_name + 1)):
@@ -137,7 +145,7 @@ def enter(kind: str, shape: str, size: int) -> tuple[str, float]:
         try:
             entry.apply(record, SETTINGS[0])
         except safeguard.Error:
-            if shape == 'long':
+            if shape == 'long' or shape in SHAPES:
                 raise
             continue
         finally:
@@ -198,9 +206,11 @@ def compare(kind: str, shape: str, size: int) -> None:
 def main() -> int:
     size, failures = int(sys.argv[1]) if sys.argv[1:] else 0, 0
     for kind, _, shape in (name.partition(':') for name in sys.argv[2:] or KINDS):
-        for one in [shape] if shape else ['long', 'mixed'] + ['episodes'] * (kind in EPISODES):
+        limit = LIMITS.get(kind, 10_000)
+        shapes = ['long', 'mixed'] + ['episodes'] * (kind in EPISODES) + list(SHAPES) * (kind == 'concern')
+        for one in [shape] if shape else shapes:
             # A process of its own has its own peak of memory.
-            process = multiprocessing.Process(target=compare, args=(kind, one, size or LIMITS.get(kind, 10_000)))
+            process = multiprocessing.Process(target=compare, args=(kind, one, size or LIMITS.get(one, limit)))
             process.start()
             process.join()
             failures += process.exitcode != 0
