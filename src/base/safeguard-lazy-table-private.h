@@ -12,6 +12,13 @@ safeguard_lazy_table_by_pointer (GHashTable **table)
   return *table != NULL ? *table : (*table = g_hash_table_new (NULL, NULL));
 }
 
+/* The same for borrowed strings. */
+static inline GHashTable *
+safeguard_lazy_table_by_text (GHashTable **table)
+{
+  return *table != NULL ? *table : (*table = g_hash_table_new (g_str_hash, g_str_equal));
+}
+
 static inline gpointer
 safeguard_lazy_table_lookup (GHashTable *table, gconstpointer key)
 {
