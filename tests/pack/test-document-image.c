@@ -73,11 +73,10 @@ test_by_section (void)
   const SafeguardNode *whole = safeguard_document_get_root (document);
 
   assert_same (safeguard_node_get (whole, "b"), safeguard_node_get (root, "b"));
-  safeguard_document_complete_section (again, "a");
+  safeguard_document_complete_section (again, safeguard_node_get (root, "a"));
   assert_same (safeguard_node_get (whole, "a"), safeguard_node_get (root, "a"));
-  safeguard_document_complete_section (again, "nothing");
   safeguard_document_complete (again);
-  safeguard_document_complete_section (again, "e");
+  safeguard_document_complete_section (again, safeguard_node_get (root, "e"));
   assert_same (whole, root);
 }
 
@@ -169,7 +168,8 @@ test_lazy (void)
       = safeguard_document_read_lazily ("a.yaml", bytes, (const char *const[]){"a", NULL}, NULL);
 
   assert_same (safeguard_node_get (whole->root, "a"), safeguard_node_get (lazy->root, "a"));
-  safeguard_document_complete_section (lazy, "b");
+  safeguard_document_complete_section (
+      lazy, safeguard_node_get (safeguard_document_get_root (lazy), "b"));
   assert_same (safeguard_node_get (whole->root, "b"), safeguard_node_get (lazy->root, "b"));
   g_assert_null (safeguard_node_get (lazy->root, "c")->first);
   safeguard_document_complete (lazy);
