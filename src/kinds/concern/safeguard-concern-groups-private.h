@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Groups the earlier worries that every later answer treats alike, so that a form is applied once
+/* Groups the worries that every later answer treats alike, so that a form is applied once
  * to each group, however many reports are open.
  *
  * A group's first worry is its leader, and takes the answers for all. The members share one set of

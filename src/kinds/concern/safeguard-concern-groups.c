@@ -5,8 +5,10 @@
 #include "safeguard-concern-follow-up-private.h"
 #include "safeguard-concern-searches-private.h"
 
-/* How many times answers look at a worry before any are grouped. */
-#define MIN_VISITS 200
+/* Grouping starts once answers have looked at worries this many times, and so many more for each.
+ */
+#define MIN_VISITS 150
+#define VISITS_PER_WORRY 4
 /* Reading a longer pool counts towards those. */
 #define MAX_SHORT_POOL 8
 
@@ -363,7 +365,7 @@ remove_progressed (SafeguardConcernFile *file)
 void
 safeguard_concern_update_groups (SafeguardConcernFile *file)
 {
-  if (file->n_visits < MIN_VISITS)
+  if (file->groups == NULL && file->n_visits < MIN_VISITS + VISITS_PER_WORRY * file->worries->len)
     return;
   if (file->groups == NULL)
     start_grouping (file);
