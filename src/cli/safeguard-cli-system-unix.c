@@ -44,20 +44,23 @@ set_up_output (void)
       open ("/dev/null", i == STDIN_FILENO ? O_WRONLY : O_RDONLY);
 }
 
-/* An answer uses about 2 MB of the heap. Mapping it with one call is much quicker than
- * taking a page fault every 4 KiB. This is only a hint, so a failure does not matter. */
+/* An answer uses about 2 MB of the heap. Mapping it with one call is much quicker than taking a
+ * page fault every 4 KiB. A long record needs more, which comes in huge pages once it is used.
+ * These are only hints, so a failure does not matter. */
 static void
 prepare_heap (void)
 {
 #if defined(__GLIBC__) && defined(MADV_POPULATE_WRITE)
-  const gsize size = 1792 << 10, page = (gsize)sysconf (_SC_PAGESIZE);
+  const gsize usual = 1792 << 10, size = 16 << 20, page = (gsize)sysconf (_SC_PAGESIZE);
 
   /* glibc takes a block of this size from the heap only after it has freed one. */
   g_free (g_malloc (size));
 
   g_autofree char *block = g_malloc (size);
+  char *start = block + (page - (gsize)block % page);
 
-  madvise (block + (page - (gsize)block % page), size - page, MADV_POPULATE_WRITE);
+  madvise (start, usual, MADV_POPULATE_WRITE);
+  madvise (start + usual, size - usual - page, MADV_HUGEPAGE);
   /* Otherwise each array that grows for a long list would leave a hole in the heap. */
   mallopt (M_MMAP_THRESHOLD, 64 << 10);
 #endif
