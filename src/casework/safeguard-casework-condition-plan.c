@@ -7,12 +7,15 @@
 
 /* A larger list is not written out in each list that has it, which could take too much memory. */
 #define MAX_WRITTEN_OUT 256
+/* Nor is any list after this many parts in all, because a pack can use a term very often. */
+#define MAX_PLANNED 100000
 
 typedef struct
 {
   SafeguardCaseworkRules *rules;
   GArray *words; /* of SafeguardWordTest */
   GArray *parts; /* of SafeguardPartTest */
+  guint n_planned;
 } Plan;
 
 static void
@@ -87,9 +90,11 @@ require_parts (Plan *self, const SafeguardWhen *list)
 static void
 require (Plan *self, const SafeguardWhen *when, gboolean wanted)
 {
-  gboolean is_short_list = when->type <= SAFEGUARD_WHEN_NONE && when->size <= MAX_WRITTEN_OUT;
+  gboolean is_short_list = when->type <= SAFEGUARD_WHEN_NONE && when->size <= MAX_WRITTEN_OUT
+                           && self->n_planned < MAX_PLANNED;
   guint word = find_word (self->rules, when);
 
+  self->n_planned++;
   if (word != SAFEGUARD_NO_WORD)
     require_word (self, word, wanted);
   else if (is_short_list && wanted == (when->type != SAFEGUARD_WHEN_ANY))

@@ -348,6 +348,16 @@ class Packs(unittest.TestCase):
             open_with(casework=rules, **{'needs-library': '1.7'})
         self.assertEqual(raised.exception.code, 'wrong-value')
 
+    def test_a_long_term_means_the_same_however_often_it_is_used(self):
+        terms = {'long': [{'all': [{'not': 'very-young'}] * 60 + ['child-seen']}], 'very-young': [{'age': {'under': 5}}]}
+        terms |= {f'use-{n}': [['long'] * 20] for n in range(60)}
+        steps = {f'write-up-{n}': {'starts': [['child-seen', f'use-{n}']], 'do': 'Write up the visit.'} for n in (0, 59)}
+        area = open_with(casework={'terms': terms, 'steps': steps})
+        for age, expected in (4, 0), (7, 2):
+            case = Case(area, age=age, neglect=True)
+            case.add('child-seen')
+            self.assertEqual(sum(task.startswith('write-up-') for task in case.tasks), expected)
+
     def test_a_rule_that_cannot_be_obeyed_is_rejected(self):
         step = {'starts': ['child-seen'], 'do': 'Write it up.'}
         doubling = {f't{n}': [f't{n + 1}', f't{n + 1}'] for n in range(60)} | {'t60': ['held']}
