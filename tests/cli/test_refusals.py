@@ -143,7 +143,7 @@ class RefusalsTest(CommandTest):
                  'stockport'),
                 (('policy', 'show', 'stokport'), 'unknown-area', 'stokport', 'stockport'),
                 (('assess', '--policy', 'stockport', '--on', '2010-01-01', concern), 'no-edition',
-                 'starts on Thu 1 Apr 2010', 'stockport-2010'),
+                 'starts on Thu 1 Apr 2010', 'england-2010'),
                 (('assess', '--policy', 'stockport', '--on', '2019-02-29', concern),
                  'impossible-date', '--on: ', None),
                 (('assess', *STOCKPORT, '--at', '2026-03-29T01:30', concern), 'impossible-time',
