@@ -48,4 +48,7 @@ const char *safeguard_input_get_name (SafeguardInput *self);
 SAFEGUARD_AVAILABLE_IN_1_3
 const char *safeguard_input_get_path (SafeguardInput *self);
 
+SAFEGUARD_AVAILABLE_IN_1_15
+char *safeguard_decode_text (GBytes *bytes, GError **error) G_GNUC_WARN_UNUSED_RESULT;
+
 G_END_DECLS

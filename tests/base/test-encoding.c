@@ -2,6 +2,7 @@
 /* The one rule for turning bytes into text. */
 #include "safeguard-encoding-private.h"
 
+#include <safeguard/safeguard-input.h>
 #include <string.h>
 
 #define BYTES(text) text, sizeof text - 1
@@ -127,6 +128,22 @@ test_valid_length (void)
     }
 }
 
+static void
+test_public (void)
+{
+  g_autoptr (GBytes) wide = g_bytes_new_static ("\xff\xfe\xa3\0", 4);
+  g_autoptr (GBytes) empty = g_bytes_new (NULL, 0);
+  g_autoptr (GBytes) padded = g_bytes_new_static ("fare\0", 5);
+  g_autofree char *pound = safeguard_decode_text (wide, NULL);
+  g_autofree char *nothing = safeguard_decode_text (empty, NULL);
+  g_autoptr (GError) error = NULL;
+
+  g_assert_cmpstr (pound, ==, "£");
+  g_assert_cmpstr (nothing, ==, "");
+  g_assert_null (safeguard_decode_text (padded, &error));
+  g_assert_error (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_CONTAINS_NUL);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -134,6 +151,7 @@ main (int argc, char **argv)
   g_test_add_func ("/encoding/text", test_text);
   g_test_add_func ("/encoding/damaged", test_damaged);
   g_test_add_func ("/encoding/declared", test_declared);
+  g_test_add_func ("/encoding/public", test_public);
   g_test_add_func ("/encoding/valid-length", test_valid_length);
 
   return g_test_run ();

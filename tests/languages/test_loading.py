@@ -118,12 +118,13 @@ class LoadingTest(unittest.TestCase):
             self.assertEqual(json.loads(LEEDS.load(given).to_json())['events'][0]['text'], event['text'])
 
     def test_a_request_reads_a_file_as_the_library_does(self):
-        from safeguard._request import decode
-
-        text = 'a: Łukasz’s fare (£)'
+        note = 'Łukasz’s fare (£)'
+        text = stored({**ROUTINE, 'text': note})
         mixed = text.encode().replace('’'.encode(), b'\x92')
         for content in (mixed, *map(text.encode, ('utf-8-sig', 'utf-16', 'utf-16-le', 'utf-16-be'))):
-            self.assertEqual(decode(content, 'a'), text)
+            self.path.write_bytes(content)
+            answer = safeguard.ask('record-open', policy='leeds', now='2026-12-02', input=self.path)
+            self.assertEqual(answer['record']['events'][0]['text'], note)
 
     def test_danger_in_each_encoding(self):
         note = {**DANGER, 'text': 'Mum said “the baby isn’t breathing.”'}

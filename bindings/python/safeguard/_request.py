@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Python's values as the text of a request. What one means is kept, or it is refused."""
-import codecs
 import collections.abc
 import datetime
 import decimal
@@ -8,7 +7,6 @@ import json
 import math
 import os
 import pathlib
-import re
 from typing import Any, Dict, List, Mapping, Tuple, Union
 
 from ._error import Error, refusal
@@ -62,25 +60,6 @@ def encode(text: str) -> bytes:
         raise refusal('not-utf8', 'the text contains an unpaired surrogate, which is not valid in UTF-8') from None
 
 
-def _read_windows_1252(error: UnicodeError) -> Tuple[str, int]:
-    assert isinstance(error, UnicodeDecodeError)
-    return error.object[error.start:error.end].decode('cp1252', 'replace'), error.end
-
-
-codecs.register_error('safeguard-windows-1252', _read_windows_1252)
-
-
-def decode(content: bytes, name: str) -> str:
-    """Reads a file by the rule of the library's safeguard_encoding_to_utf8(), for a call that takes only a string."""
-    encoding = ('utf-16-le' if re.match(rb'\xff\xfe|[\x01-\x7f]\0[^\0]\0', content) else
-                'utf-16-be' if re.match(rb'\xfe\xff|\0[\x01-\x7f]\0[^\0]', content) else None)
-    try:
-        text = content.decode(encoding) if encoding else content.decode('utf-8', 'safeguard-windows-1252')
-    except UnicodeDecodeError:
-        raise refusal('not-utf8', 'the text has a character that is not valid UTF-16', source=name) from None
-    return text[1:] if text.startswith('\ufeff') else text
-
-
 def _plain(value: Any) -> Any:
     """What numpy and pandas hold, as Python's own; an empty cell is None."""
     kind = type(value).__name__
@@ -132,10 +111,6 @@ class Written:
 
     def __init__(self, request: Mapping[str, Any]) -> None:
         self.faults: List[Error] = []
-        file = request.get('input')
-        if isinstance(file, os.PathLike):
-            others = {key: value for key, value in request.items() if key != 'input'}
-            request = {'input-text': decode(read_file(file), name_of(file)), 'input-name': name_of(file), **others}
         self.text = self._write(request, '', ())
 
     def _refuse(self, code: str, message: str, path: str) -> str:
