@@ -358,22 +358,31 @@ has_harm_clause (const char *text, When when, SafeguardProseCheck check)
          || has_sentence (clauses, when, check, SAFEGUARD_PROSE_HARM);
 }
 
-/* Reads @sentences for present danger, without those that only recount what happened. In "He was
- * unconscious and not breathing", the last clause has no tense of its own. */
-static SafeguardProse
-read_beyond_account (char **sentences)
+/* In "He was unconscious and not breathing", the last words have no tense of their own. Returns
+ * whether such a list is the only reason that @text appears to describe present danger. */
+static gboolean
+only_recounts_condition (const char *text)
 {
+  g_autofree char *plain = blank_out (normalise (text), &PATTERN_DECISION);
+
+  if (has (plain, &PATTERN_PRESENT_TENSE) || has (plain, &PATTERN_CURRENTLY)
+      || has (plain, &PATTERN_JUST_NOW) || has (plain, &PATTERN_RECENTLY)
+      || has (plain, &PATTERN_FRESH_REPORT))
+    return FALSE;
+
+  g_auto (GStrv) sentences = split_sentences (text);
   g_autoptr (GString) rest = g_string_new (NULL);
+  gboolean has_list = FALSE;
 
   for (char **sentence = sentences; *sentence != NULL; sentence++)
-    if (!says (*sentence, &PATTERN_ACCOUNT) || says (*sentence, &PATTERN_PRESENT_TENSE)
-        || says (*sentence, &PATTERN_JUST_NOW) || says (*sentence, &PATTERN_FRESH_REPORT))
-      g_string_append_printf (rest, "%s.", *sentence);
+    {
+      g_autofree char *others = blank_out (normalise (*sentence), &PATTERN_PAST_CONDITION);
 
-  return safeguard_words_read_prose (rest->str, SAFEGUARD_PROSE_FOR_PRESENT_DANGER)
-                 == SAFEGUARD_PROSE_ROUTINE
-             ? SAFEGUARD_PROSE_UNDER_REVIEW
-             : SAFEGUARD_PROSE_DANGER;
+      has_list |= says (*sentence, &PATTERN_PAST_CONDITION);
+      g_string_append_printf (rest, "%s.", others);
+    }
+
+  return has_list && read_present (rest->str, TRUE) == SAFEGUARD_PROSE_ROUTINE;
 }
 
 SafeguardProse
@@ -395,8 +404,9 @@ safeguard_words_read_incident_prose (const char *text,
   GString *parts[N_WHENS] = {earlier, unknown, other};
   When context = g_date_compare (written, known) <= 0 ? WHEN_EARLIER : WHEN_UNKNOWN;
 
-  if (worst == SAFEGUARD_PROSE_DANGER && check == SAFEGUARD_PROSE_FOR_PRESENT_DANGER)
-    worst = read_beyond_account (sentences);
+  if (worst >= SAFEGUARD_PROSE_DANGER && check == SAFEGUARD_PROSE_FOR_PRESENT_DANGER
+      && only_recounts_condition (text))
+    worst = SAFEGUARD_PROSE_UNDER_REVIEW;
   for (char **sentence = sentences; *sentence != NULL; sentence++)
     if (**sentence != '\0')
       g_string_append_printf (parts[find_when (*sentence, known, written, &context)], "%s;",

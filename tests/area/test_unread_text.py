@@ -123,6 +123,26 @@ class SameAsAdded(unittest.TestCase):
             old = unread(make('incident', [*INCIDENT, ('criteria-met', {'reason': f'{RECOUNTED} {more}'})]))
             self.assertEqual(urgencies(old), ['now'], more)
 
+    def test_the_tense_carries_through_a_list_of_conditions(self):
+        for text in ('He was found in the bath, blue and not breathing.', f'{RECOUNTED} CPR was started.',
+                     'The criteria are met because the baby was floppy, unresponsive and not breathing.'):
+            record = make('incident', [*INCIDENT, ('criteria-met', {'reason': text})])
+            self.assertEqual((urgencies(record), urgencies(unread(record))), ([], []), text)
+
+    def test_was_does_not_put_a_whole_sentence_in_the_past(self):
+        for text in ('The child was returned home, at immediate risk of serious harm.',
+                     'The meeting was stopped, child not breathing, ambulance called.',
+                     'Mum was on the phone during the meeting, baby not breathing.',
+                     'Notification was late, child currently unconscious.',
+                     'The girl was readmitted, unconscious and not breathing.',
+                     'He was found unconscious and not breathing yesterday.',
+                     'He was unconscious and not breathing, and is not breathing now.',
+                     'He was unconscious and not breathing, then returned home at immediate risk of serious harm.',
+                     f'{RECOUNTED} Currently in resus.', f'{RECOUNTED} Paramedics are with him.'):
+            for day in '2026-11-23', '2026-12-01':
+                record = make('incident', [*INCIDENT, ('criteria-met', {'reason': text, 'at': day})])
+                self.assertEqual((urgencies(record), urgencies(unread(record))), (['now'], ['now']), (text, day))
+
     def test_a_fed_record(self):
         record = AREA.create('concern', 'r-1')
         record.sync([{'id': 'a', 'type': 'child-seen', 'at': '2026-11-30', 'reason': HARM}])
