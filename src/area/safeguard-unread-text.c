@@ -8,16 +8,26 @@
 #include "safeguard-erasure-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-feed-log-private.h"
+#include "safeguard-history-index-private.h"
 #include "safeguard-ids-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-policy-private.h"
 #include "safeguard-replaced-version-private.h"
 #include "safeguard-stored-fields-private.h"
 #include "safeguard-text-reading-private.h"
 #include "safeguard-unread-notes-private.h"
 
-/* On an entry, its copy. On the copy, an array of its fields that had no stored reading. */
+/* On an entry, its latest copy. On the copy, its Reading. */
 SAFEGUARD_DEFINE_QUARK (copy_quark, "safeguard-unread-text-copy")
-SAFEGUARD_DEFINE_QUARK (names_quark, "safeguard-unread-text-names")
+SAFEGUARD_DEFINE_QUARK (reading_quark, "safeguard-unread-text-reading")
+
+/* What was read for a copy, and what the result depends on. */
+typedef struct
+{
+  GPtrArray *names; /* of the fields that had no stored reading */
+  SafeguardPolicy *policy;
+  SafeguardDayNumber incident_day;
+} Reading;
 
 typedef enum
 {
@@ -45,9 +55,10 @@ typedef struct
 
   /* These are NULL until they are needed. */
   SafeguardPolicy *policy;
-  GHashTable *places;        /* a set of Place */
-  GPtrArray *copies;         /* @entries, with the copies */
-  SafeguardHistory *history; /* of the first @n_applied of those */
+  SafeguardDayNumber incident_day; /* 0 in any other kind of record */
+  GHashTable *places;              /* a set of Place */
+  GPtrArray *copies;               /* @entries, with the copies */
+  SafeguardHistory *history;       /* of the first @n_applied of those */
   guint n_applied;
   GError *error;
 } Reader;
@@ -263,6 +274,16 @@ write_payload (gpointer data, SafeguardJson *json)
   safeguard_json_end_object (json);
 }
 
+static void
+free_reading (gpointer data)
+{
+  Reading *reading = data;
+
+  g_ptr_array_unref (reading->names);
+  g_object_unref (reading->policy);
+  g_free (reading);
+}
+
 /* Reads the entry at @position, as if it had been added after the earlier ones. (transfer full) */
 static SafeguardEvent *
 make_copy (Reader *self, guint position)
@@ -293,10 +314,54 @@ make_copy (Reader *self, guint position)
   if (copy == NULL)
     return NULL;
   safeguard_event_set_row_flags (copy, safeguard_event_get_row_flags (event));
-  g_object_set_qdata_full (G_OBJECT (copy), names_quark (), g_steal_pointer (&names),
-                           (GDestroyNotify)g_ptr_array_unref);
+
+  Reading reading = {g_steal_pointer (&names), g_object_ref (self->policy), self->incident_day};
+
+  g_object_set_qdata_full (G_OBJECT (copy), reading_quark (), g_memdup2 (&reading, sizeof reading),
+                           free_reading);
 
   return copy;
+}
+
+/* Each date has its own policy, but most dates share their packs. */
+static gboolean
+has_same_packs (SafeguardPolicy *one, SafeguardPolicy *other)
+{
+  const SafeguardLayers *a = safeguard_policy_peek_layers (one);
+  const SafeguardLayers *b = safeguard_policy_peek_layers (other);
+  gboolean is_same = safeguard_layers_get_n_packs (a) == safeguard_layers_get_n_packs (b);
+
+  for (guint i = 0; is_same && i < safeguard_layers_get_n_packs (a); i++)
+    is_same = safeguard_layers_get_pack (a, i) == safeguard_layers_get_pack (b, i);
+
+  return is_same;
+}
+
+static gboolean
+is_current (const Reader *self, SafeguardEvent *copy)
+{
+  const Reading *reading = g_object_get_qdata (G_OBJECT (copy), reading_quark ());
+
+  return reading->incident_day == self->incident_day
+         && has_same_packs (reading->policy, self->policy);
+}
+
+static gpointer
+ref_copy (gpointer copy, gpointer unused)
+{
+  return copy != NULL ? g_object_ref (copy) : NULL;
+}
+
+static void
+start_copies (Reader *self)
+{
+  const SafeguardKind *kind = self->record->kind;
+
+  self->copies = g_ptr_array_copy ((GPtrArray *)self->entries, safeguard_list_copy_object, NULL);
+  if (g_str_equal (kind->name, "incident"))
+    self->incident_day = kind->find_day (
+        safeguard_history_get_firsts (safeguard_area_record_peek_history (self->record)),
+        self->at.day);
 }
 
 static void
@@ -305,18 +370,20 @@ use_copy (Reader *self, guint position)
   GObject *entry = self->entries->pdata[position];
 
   if (self->copies == NULL)
-    self->copies = g_ptr_array_copy ((GPtrArray *)self->entries, safeguard_list_copy_object, NULL);
-  if (g_object_get_qdata (entry, copy_quark ()) == NULL)
-    {
-      SafeguardEvent *copy = make_copy (self, position);
+    start_copies (self);
 
+  /* Another record that shares the entry may replace its copy at any time. */
+  SafeguardEvent *copy = g_object_dup_qdata (entry, copy_quark (), ref_copy, NULL);
+
+  if (copy == NULL || !is_current (self, copy))
+    {
+      g_clear_object (&copy);
+      copy = make_copy (self, position);
       if (copy == NULL)
         return;
-      /* Another record that shares the entry may have been quicker. */
-      if (!g_object_replace_qdata (entry, copy_quark (), NULL, copy, g_object_unref, NULL))
-        g_object_unref (copy);
+      g_object_set_qdata_full (entry, copy_quark (), g_object_ref (copy), g_object_unref);
     }
-  self->copies->pdata[position] = g_object_ref (g_object_get_qdata (entry, copy_quark ()));
+  self->copies->pdata[position] = copy;
   g_object_unref (entry);
 }
 
@@ -352,7 +419,8 @@ safeguard_unread_text_list (const GPtrArray *entries)
 
   for (guint i = 0; i < entries->len; i++)
     {
-      const GPtrArray *names = g_object_get_qdata (entries->pdata[i], names_quark ());
+      const Reading *reading = g_object_get_qdata (entries->pdata[i], reading_quark ());
+      const GPtrArray *names = reading != NULL ? reading->names : NULL;
 
       for (guint j = 0; names != NULL && j < names->len; j++)
         g_hash_table_add (
