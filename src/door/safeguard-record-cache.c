@@ -12,6 +12,9 @@
 /* The record that was used last is held whatever its size. */
 #define MAX_RECENT 64
 #define MAX_RECENT_EVENTS 500000
+/* Each older record counts as 10 more events, so that short records are limited too. */
+#define MAX_OLDER_EVENTS 2000000
+#define RECORD_OVERHEAD 10
 /* These are counted separately, so that short records and results do not push out long ones. */
 #define MAX_BRIEF 8
 /* A caller sends a missing record at once, so only a few are awaited together. */
@@ -30,6 +33,7 @@ typedef struct
   GHashTable *by_token; /* owns the records */
   GQueue recent, brief; /* the latest is at the tail */
   GSequence *expected;  /* the others, in the order in which they will be dropped */
+  gsize expected_size;  /* in events */
   Miss misses[MAX_MISSES];
   guint next_miss;
 } Cache;
@@ -90,7 +94,10 @@ static SafeguardHeldRecord *
 steal (Cache *self, SafeguardHeldRecord *held)
 {
   if (held->place != NULL)
-    g_sequence_remove (g_steal_pointer (&held->place));
+    {
+      g_sequence_remove (g_steal_pointer (&held->place));
+      self->expected_size -= held->n_events + RECORD_OVERHEAD;
+    }
   else
     g_queue_unlink (peek_queue (self, held), &held->link);
   g_hash_table_steal (self->by_token, held->token);
@@ -218,6 +225,7 @@ trim (Cache *self, GQueue *queue, guint max_length, GPtrArray *results)
       if (oldest->result != NULL)
         g_ptr_array_add (results, g_steal_pointer (&oldest->result));
       oldest->place = g_sequence_insert_sorted (self->expected, oldest, compare_expiries, NULL);
+      self->expected_size += oldest->n_events + RECORD_OVERHEAD;
     }
 }
 
@@ -231,6 +239,18 @@ drop_expired (Cache *self, GPtrArray *dropped)
       if (get_expiry (first) > self->clock)
         return;
       g_ptr_array_add (dropped, steal (self, first));
+    }
+}
+
+/* Drops those that are needed last, so a caller with too many records still finds most of them. */
+static void
+drop_excess (Cache *self, GPtrArray *dropped)
+{
+  while (self->expected_size > MAX_OLDER_EVENTS)
+    {
+      GSequenceIter *last = g_sequence_iter_prev (g_sequence_get_end_iter (self->expected));
+
+      g_ptr_array_add (dropped, steal (self, g_sequence_get (last)));
     }
 }
 
@@ -255,5 +275,6 @@ safeguard_door_hold (SafeguardDoor *door, SafeguardHeldRecord *held)
   g_queue_push_tail_link (queue, &held->link);
   trim (self, queue, held->is_brief ? MAX_BRIEF : MAX_RECENT, results);
   drop_expired (self, dropped);
+  drop_excess (self, dropped);
   G_UNLOCK (held);
 }
