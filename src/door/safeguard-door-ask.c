@@ -8,6 +8,7 @@
 #include "safeguard-monitor-private.h"
 #include "safeguard-request-inputs-private.h"
 #include "safeguard-request-types-private.h"
+#include "safeguard-stop-private.h"
 
 static gpointer
 make_response (SafeguardWriteItem write, gpointer item, GError **error)
@@ -26,8 +27,11 @@ static void
 report_records (guint done, guint total, gpointer data)
 {
   const SafeguardMonitor *monitor = data;
+  /* Cancelling the request must not stop what the callback evaluates for itself. */
+  GCancellable *outer = safeguard_stop_begin (NULL);
 
   monitor->progress (done, total, monitor->progress_data);
+  safeguard_stop_end (outer);
 }
 
 /* NULL if @request is NULL, or names no known type. */

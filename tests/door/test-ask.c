@@ -516,6 +516,35 @@ test_stopping_one_record (void)
 }
 
 static void
+cancel_and_evaluate (guint64 done, guint64 total, gpointer data)
+{
+  g_autoptr (GError) error = NULL;
+  g_autoptr (SafeguardArea) area = safeguard_area_open ("leeds", NULL);
+  g_autoptr (SafeguardAreaRecord) record = safeguard_area_create (area, "concern", NULL, NULL);
+
+  g_cancellable_cancel (data);
+
+  g_autoptr (SafeguardResult) result = safeguard_area_record_evaluate (record, NULL, NULL, &error);
+
+  g_assert_no_error (error);
+  g_assert_nonnull (result);
+}
+
+static void
+test_callback_is_not_stopped (void)
+{
+  const char *request = REQUEST (
+      "\"verb\": \"diary\", \"at\": \"2026-12-22\", \"inputs\": [{\"safeguard-record\": 1, "
+      "\"kind\": \"concern\", \"id\": \"c-1\", \"area\": \"leeds\", \"events\": []}]");
+  g_autoptr (GCancellable) cancellable = g_cancellable_new ();
+  g_autoptr (GError) error = NULL;
+
+  g_assert_null (safeguard_door_ask (door, request, NULL, cancellable, cancel_and_evaluate,
+                                     cancellable, &error));
+  g_assert_error (error, G_IO_ERROR, G_IO_ERROR_CANCELLED);
+}
+
+static void
 test_cancelling (void)
 {
   g_autoptr (GBytes) census = make_census ();
@@ -689,6 +718,7 @@ main (int argc, char **argv)
   g_test_add_func ("/door/ask/streams", test_streams);
   g_test_add_func ("/door/ask/progress", test_progress);
   g_test_add_func ("/door/ask/stopping-one-record", test_stopping_one_record);
+  g_test_add_func ("/door/ask/callback-is-not-stopped", test_callback_is_not_stopped);
   g_test_add_func ("/door/ask/cancelling", test_cancelling);
   g_test_add_func ("/door/ask/async", test_async);
   g_test_add_func ("/door/ask/year-and-caseload-async", test_year_and_caseload_async);
