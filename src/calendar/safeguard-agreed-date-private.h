@@ -20,3 +20,5 @@ typedef struct
 SafeguardClock *safeguard_agreed_date_start_clock (const SafeguardAgreedDate *self,
                                                    SafeguardTimescales *timescales,
                                                    gint64 at);
+/* The clock that @lapsed would be if it were still needed, or NULL. (transfer full) */
+SafeguardClock *safeguard_agreed_date_restart_clock (SafeguardClock *lapsed);

@@ -71,3 +71,17 @@ safeguard_agreed_date_start_clock (const SafeguardAgreedDate *self,
 
   return clock;
 }
+
+SafeguardClock *
+safeguard_agreed_date_restart_clock (SafeguardClock *lapsed)
+{
+  SafeguardClock *clock
+      = safeguard_clock_new (lapsed->circumstances, lapsed->rule, lapsed->rule, NULL);
+
+  if (clock == NULL)
+    return NULL;
+  safeguard_clock_give_holder (clock, lapsed->holder_name);
+  clock->holder_name = g_strdup (lapsed->holder_name);
+
+  return clock;
+}

@@ -166,6 +166,16 @@ class Actions(unittest.TestCase):
                 record.add(ending, at='2026-12-17', action='A1', reason='Agreed')
                 self.assertIsNone(calendar(record)[uid])
 
+    def test_the_old_uid_of_each_dropped_review_action_is_cancelled(self):
+        record = AREA.create('incident', 'r-1')
+        for name in self.KINDS['incident']:
+            record.add(name, at='2026-12-14')
+        for n in range(60):
+            record.add('action-agreed', at='2026-12-15', action=f'A{n}', what='Write', due='2027-05-05')
+            record.add('action-dropped', at='2026-12-15', action=f'A{n}', reason='Agreed')
+        events = calendar(record)
+        self.assertEqual({events[old_uid('review-action', n + 1)] for n in range(60)}, {None})
+
 
 class Alarms(unittest.TestCase):
     def test_harm_during_an_assessment_is_an_alarm(self):
