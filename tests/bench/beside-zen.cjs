@@ -19,16 +19,31 @@ async function secondsWhenWarm(work) {
   return seconds(work);
 }
 
-/** A decision with one row for each fact, which gives a level. It is null if ZEN is not installed. */
-function makeDecision(facts) {
-  let zen;
+/** Returns null if the package is not installed. */
+function findPackage(name) {
   try {
-    zen = require('@gorules/zen-engine');
+    return require(name);
   } catch (error) {
     if (error.code !== 'MODULE_NOT_FOUND')
       throw error;
     return null;
   }
+}
+
+/** One rule for each fact, which gives a level. It is null if json-rules-engine is not installed. */
+function makeEngine(facts) {
+  const library = findPackage('json-rules-engine');
+  return library && new library.Engine(facts.map((fact, i) => ({
+    conditions: {all: [{fact: fact.replaceAll('-', '_'), operator: 'equal', value: true}]},
+    event: {type: 'level', params: {level: i % 4 + 1}},
+  })));
+}
+
+/** The same as a decision table. It is null if ZEN is not installed. */
+function makeDecision(facts) {
+  const zen = findPackage('@gorules/zen-engine');
+  if (zen === null)
+    return null;
   const column = name => ({id: name, name, field: name.replaceAll('-', '_')});
   const node = (type, content) => ({id: type, name: type, type, content, position: {x: 0, y: 0}});
   const blank = Object.fromEntries(facts.map(fact => [fact, '']));
@@ -44,11 +59,16 @@ async function timeConcerns(facts, cases) {
   const area = await Area.open('kent');
   const door = open();
   const decision = makeDecision(facts);
+  const engine = makeEngine(facts);
   const rows = cases.map(one => Object.fromEntries(facts.map(fact => [fact.replaceAll('-', '_'), fact in one])));
   return {
     'ZEN': decision ? await secondsWhenWarm(async () => {
       for (const [i, row] of rows.entries())
         assert.equal((await decision.evaluate(row)).result.length, Object.keys(cases[i]).length);
+    }) : undefined,
+    'json-rules-engine': engine ? await secondsWhenWarm(async () => {
+      for (const [i, row] of rows.entries())
+        assert.equal((await engine.run(row)).events.length, Object.keys(cases[i]).length);
     }) : undefined,
     'assess': await secondsWhenWarm(() => {
       for (const one of cases)

@@ -3,8 +3,8 @@
 
 Usage: beside-zen.py NODE-PACKAGE
 
-It measures one concern, and funds of two sizes. If NODE_PATH leads to @gorules/zen-engine, it also measures that rules
-engine with a table of 12 rows, from Node.js. The three programs take turns, so that they meet the same load.
+It measures one concern, and funds of two sizes. If NODE_PATH leads to @gorules/zen-engine or json-rules-engine, it also
+measures that rules engine with 12 rules, from Node.js. The programs take turns, so that they meet the same load.
 """
 import json
 import pathlib
@@ -20,6 +20,7 @@ FACTS = ['abuse', 'additional-need', 'bullying', 'disabled', 'domestic-abuse', '
 CHANCE = random.Random(46)
 CASES = [{fact: True for fact in FACTS if CHANCE.random() < 0.18} for _ in range(2000)]
 ROUNDS = 5
+PEERS = ('ZEN', 'json-rules-engine')
 
 
 def seconds(work):
@@ -60,8 +61,8 @@ def main():
     rounds = [{**in_node(facts=FACTS, cases=CASES), 'Python': seconds(lambda: assess_all(area))} for _ in range(ROUNDS)]
     least = {name: min(one[name] for one in rounds) / len(CASES) for name in rounds[0]}
     for name, each in least.items():
-        ratio = f'  {each / least["ZEN"]:.2f} times ZEN' if 'ZEN' in least else ''
-        print(f'a concern, {name:8} {each * 1e6:6.0f} us{ratio}')
+        ratios = ''.join(f'  {each / least[peer]:.2f} times {peer}' for peer in PEERS if peer in least)
+        print(f'a concern, {name:18} {each * 1e6:6.0f} us{ratios}')
     for n in (10_000, 100_000):
         for name, (add, evaluate) in (('Python', time_fund(n)), ('Node.js', in_node(fund=n))):
             print(f'a fund of {n:7,} events, {name:8} add {add:5.2f} s, load and evaluate {evaluate:5.2f} s')

@@ -4,36 +4,12 @@ import itertools
 import json
 import time
 from collections.abc import Callable
-from datetime import date, timedelta
 
+from invented_records import LONG_CASE_NOW, make_long_case
 from safeguard import Area
 
-START, DAYS = date(2023, 11, 1), 3 * 365
-OPENING = ('referral-received', 'referral-decided', 'strategy-discussion', 'child-seen',
-           'section-47-enquiry-completed', 'assessment-completed', 'became-looked-after',
-           'initial-health-assessment-completed')
-NOTES = ('Rang the carer to agree the date of the next visit.', 'The school says that attendance is good.',
-         'Contact with her mother went well. She was settled afterwards.')
-area = Area.open('kent', now=f'{START + timedelta(DAYS)}T18:00')
+area = Area.open('kent', now=LONG_CASE_NOW)
 ids = itertools.count()
-
-
-def make_record(size: int) -> str:
-    record = area.create('concern')
-    record.add('facts', at=START, record_keeper='social-worker', age=6, neglect=True, significant_harm=True)
-    for event in OPENING:
-        record.add(event, at=START)
-    for number in range(size - len(OPENING) - 1):
-        day = START + timedelta(5 + number * DAYS // size)
-        if number % 20 == 1:
-            record.add('looked-after-review-held', at=day)
-        elif number % 4 == 0:
-            record.add('child-seen', at=day)
-        elif number % 12 == 3:
-            record.add('observed', at=day, indicators=['education/often-absent'])
-        else:
-            record.add('note', at=day, text=NOTES[number % len(NOTES)])
-    return record.to_json()
 
 
 def best(job: Callable[[str], object], stored: str) -> float:
@@ -47,7 +23,7 @@ def best(job: Callable[[str], object], stored: str) -> float:
 
 
 for entries in 150, 1500:
-    saved = make_record(entries)
+    saved = make_long_case(area, entries)
     parse = best(json.loads, saved)
     headline = best(lambda text: area.load(text).evaluate().summary.headline, saved)
     change = best(lambda text: area.load(text).evaluate().next_change, saved)

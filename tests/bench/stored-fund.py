@@ -2,29 +2,14 @@
 """stored-fund.py COMMAND [ENTRIES]: a stored fund's statement, beside ledger balancing the same fund's export."""
 from __future__ import annotations
 
-import json
 import random
 import resource
 import subprocess
 import sys
 import tempfile
-from datetime import date, timedelta
 from pathlib import Path
 
-FIRST_DAY, DAYS = date(2021, 4, 1), 5 * 365
-PARTNERS = ('local-authority', 'health', 'police')
-
-
-def make_fund(size: int) -> str:
-    rng, events = random.Random(3), []
-    for number in range(size):
-        day = FIRST_DAY + timedelta(number * DAYS // size)
-        if number % 4 == 0:
-            fields = {'type': 'received', 'from': rng.choice(PARTNERS), 'pence': rng.randrange(10**5, 10**6)}
-        else:
-            fields = {'type': 'spent', 'heading': 'training', 'pence': rng.randrange(10**3, 10**5)}
-        events.append({'id': f'e{number}', 'at': str(day), 'recorded': f'{day}T12:00:00Z', **fields})
-    return json.dumps({'safeguard-record': 1, 'kind': 'fund', 'id': 'f', 'area': 'rutland', 'events': events})
+from invented_records import make_fund
 
 
 def measure(*command: str) -> float:
@@ -36,10 +21,10 @@ def measure(*command: str) -> float:
 def main(command: str, size: str = '9000') -> None:
     with tempfile.TemporaryDirectory() as folder:
         fund, journal = Path(folder, 'fund.json'), Path(folder, 'fund.journal')
-        fund.write_text(make_fund(int(size)))
+        fund.write_text(make_fund(int(size), random.Random(3)))
         journal.write_bytes(subprocess.check_output([command, 'fund', 'export', '--format', 'ledger', str(fund)]))
         rounds = [(measure(command, 'show', str(fund), '--at', '2026-03-31'),
-                   measure('ledger', '-f', str(journal), 'balance')) for _ in range(5)]
+                   measure('ledger', '-f', str(journal), 'balance')) for _ in range(15)]
     ours, theirs = map(min, zip(*rounds))
     print(f'{size} entries: {ours:.2f} s, which is {ours / theirs:.2f} times ledger')
 
