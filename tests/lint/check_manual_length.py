@@ -9,8 +9,8 @@ import sys
 
 import house
 
-# The generated pages have about 55,800 more words, and the whole manual must stay within 173,000.
-MAX_WORDS = 117_200
+# The generated pages have about 56,000 more words.
+MAX_WORDS = 115_350
 GENERATED = '<!-- Written by ./run reference.'
 
 
