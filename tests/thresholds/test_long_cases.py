@@ -83,6 +83,31 @@ class LongCases(unittest.TestCase):
         case.add('referral-received', days=40)
         self.assertNotEqual(case.result.summary.tell_family, warning)
 
+    def rule_out(self, **fields):
+        case = Case('safeguarding-lead')
+        report = case.add('facts', **fields)
+        case.add('report-decided', covers=[report], outcome='no-harm', by='social worker', approved_by='Team manager',
+                 reason='Checked')
+        return case, report
+
+    def test_a_no_that_came_before_a_reopening_does_not_count_when_it_is_repeated(self):
+        answer = {'reporter': 'safeguarding-lead', 'significant_harm': 'no', 'likely_significant_harm': 'no'}
+        for is_repeated in False, True:
+            case, report = self.rule_out(neglect='yes')
+            if is_repeated:
+                case.add('facts', **answer)
+            case.add('step-reopened', step=f'refer@{report}')
+            case.add('facts', **answer)
+            self.assertEqual(case.list_open('refer'), [f'refer@{report}'])
+            self.assertEqual(bool(case.list_open('begin-early-help')), not is_repeated)
+
+    def test_a_no_that_came_before_danger_ended_does_not_lift_the_warning_when_it_is_repeated(self):
+        case, _ = self.rule_out(immediate_danger='yes')
+        case.add('facts', signs_of_harm='no')
+        case.add('facts', immediate_danger='no')
+        case.add('facts', signs_of_harm='no')
+        self.assertEqual(case.result.summary.tell_family, 'not-first')
+
     def test_a_thousand_switches_are_the_limit(self):
         case = Case('safeguarding-lead')
         for _ in range(1000):

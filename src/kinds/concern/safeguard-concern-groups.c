@@ -189,7 +189,8 @@ make_key (const SafeguardConcernFile *file,
                           (gsize)safeguard_concern_entry_is_by_outsider (file, worry->entry),
                           (gsize)worry->is_reviewed,
                           (gsize)worry->is_pooled,
-                          (gsize)worry->has_implied_sign};
+                          (gsize)worry->has_implied_sign,
+                          (gsize)worry->keeps_implied_sign};
   GString *key = g_string_new_len ((const char *)values, sizeof values);
 
   /* An answer on the report's own day has other rules, and may be timed before it. */
@@ -263,11 +264,14 @@ join (SafeguardConcernFile *file, SafeguardWorry *worry, GBytes *key)
     g_bytes_unref (key);
 }
 
-/* An answer can change the duty in a judgement, which the members would not share. */
+/* An answer can change the duty in a judgement, which the members would not share. Nor would they
+ * share the answers that came before each was reopened. */
 static gboolean
 can_join (SafeguardConcernFile *file, const SafeguardWorry *worry)
 {
   return worry->details.facts != NULL && !safeguard_worry_is_broad_judgement (worry)
+         && (worry->report.reopened_at == 0 || safeguard_case_report_is_history (&worry->report)
+             || safeguard_case_report_find_response (&worry->report) != NULL)
          && g_strcmp0 (worry->details.duty, SAFEGUARD_DUTY_PROTECTION) != 0
          && safeguard_casework_is_steady (file->casework, &worry->report);
 }
