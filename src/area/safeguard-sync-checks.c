@@ -171,7 +171,8 @@ safeguard_sync_add_row (const SafeguardSync *self,
       = {.type = row->has_remnant ? row->row.type : safeguard_node_say (row->nodes, "type"),
          .fields = row->fields,
          .now = self->now,
-         .recorded = recorded};
+         .recorded = recorded,
+         .is_imported = TRUE};
   SafeguardEvent *event = safeguard_area_record_change (trial, &change, error);
 
   if (event != NULL)

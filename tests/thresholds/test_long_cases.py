@@ -115,11 +115,19 @@ class LongCases(unittest.TestCase):
             case.add('facts', days=0, abuse='unknown')
         case.add('facts', abuse='unknown', self_harm='no')
         with self.assertRaises(safeguard.Error) as raised:
-            case.add('facts', self_harm='unknown', immediate_danger='yes')
+            case.add('facts', self_harm='unknown', neglect='yes')
         self.assertEqual(raised.exception.code, 'too-large')
-        self.assertIn('999', str(raised.exception))
-        case.add('facts', immediate_danger='yes')
+        case.add('facts', neglect='yes')
+        case.add('facts', self_harm='unknown', immediate_danger='yes')
         self.assertTrue(AREA.load(case.record.to_json()).evaluate().summary.danger)
+
+    def test_a_feed_loses_no_row_to_the_limit(self):
+        rows = [{'id': f'row-{number}', 'type': 'facts', 'abuse': 'unknown' if number % 2 else 'no',
+                 'at': f'{date(2025, 3, 3) + timedelta(number // 10)}T{10 + number % 10}:00'} for number in range(2004)]
+        rows[-1]['neglect'] = 'yes'
+        record = AREA.create('concern')
+        self.assertNotIn('rejected', [row['outcome'] for row in record.sync(rows).rows])
+        self.assertEqual(len(record.events), len(rows))
 
 
 if __name__ == '__main__':

@@ -5,7 +5,8 @@
 
 #include "safeguard-kind-private.h"
 
-/* Fails with TOO_LARGE if @event would be one switch too many. */
+/* Fails with TOO_LARGE if @event would be one switch too many. It accepts any emergency, and any
+ * imported row, because nobody is there to enter that again. */
 gboolean safeguard_concern_check_switches (const SafeguardContext *context,
                                            SafeguardEvent *event,
                                            GError **error);

@@ -39,12 +39,31 @@ read_event (Switches *self, SafeguardEvent *event)
       g_hash_table_add (self->denied, g_strdup (value->key));
 }
 
+static gboolean
+reports_emergency (const SafeguardContext *context, SafeguardEvent *event)
+{
+  SafeguardThresholds *thresholds = safeguard_policy_get_thresholds (context->policy, NULL);
+  g_autoptr (SafeguardFacts) facts = safeguard_facts_new (thresholds->vocabulary);
+
+  SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (event, NULL))
+    if (value->kind == SAFEGUARD_NODE_SCALAR && safeguard_word_to_answer (value->text) == 1)
+      safeguard_concern_set_truth (facts,
+                                   safeguard_vocabulary_find (thresholds->vocabulary, value->key),
+                                   SAFEGUARD_TRUTH_PRESENT);
+
+  g_autoptr (SafeguardFirstAnswer) answer = safeguard_thresholds_answer_report (
+      thresholds, &(SafeguardReportDetails){.facts = facts, .age = -1});
+
+  return answer->action == SAFEGUARD_ACTION_EMERGENCY;
+}
+
 gboolean
 safeguard_concern_check_switches (const SafeguardContext *context,
                                   SafeguardEvent *event,
                                   GError **error)
 {
-  if (context->stored == NULL || context->stored->len <= MAX_SWITCHES)
+  if (context->is_imported || !safeguard_event_is_of_type (event, SAFEGUARD_EVENT_FACTS)
+      || context->stored == NULL || context->stored->len <= MAX_SWITCHES)
     return TRUE;
 
   Switches *self = *context->state;
@@ -56,7 +75,8 @@ safeguard_concern_check_switches (const SafeguardContext *context,
     }
   while (self->n_read < context->stored->len)
     read_event (self, context->stored->pdata[self->n_read++]);
-  if (self->n_switches < MAX_SWITCHES || !is_switch (self, event))
+  if (self->n_switches < MAX_SWITCHES || !is_switch (self, event)
+      || reports_emergency (context, event))
     return TRUE;
 
   g_autoptr (SafeguardIssue) issue = safeguard_issue_new_advised (
