@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "safeguard-text-reading-private.h"
 #include "safeguard-words-private.h"
 
 void
@@ -39,6 +40,7 @@ safeguard_unused_events_add_again (SafeguardResult *result, SafeguardDayNumber d
                                date));
 }
 
+/* Text whose reading says that it is too long has a check, with its own warning. */
 void
 safeguard_unused_events_check_text (SafeguardResult *result)
 {
@@ -47,7 +49,8 @@ safeguard_unused_events_check_text (SafeguardResult *result)
   for (guint i = 0; result->kind->is_about_child && i < events->len; i++)
     SAFEGUARD_NODE_FOREACH (field, safeguard_event_peek_payload (events->pdata[i], NULL))
       if (field->kind == SAFEGUARD_NODE_SCALAR && strlen (field->text) > SAFEGUARD_WORDS_MAX_LENGTH
-          && !g_str_has_prefix (field->key, "x-"))
+          && !g_str_has_prefix (field->key, "x-")
+          && safeguard_text_reading_get (events->pdata[i], field->key) != SAFEGUARD_PROSE_TOO_LONG)
         {
           g_autofree char *date
               = safeguard_moment_to_text (safeguard_event_peek_moment (events->pdata[i]));
