@@ -12,7 +12,9 @@ typedef struct
   gsize n_free;
 } SafeguardArena;
 
-/* Zeroed memory, which lasts until the arena is cleared. */
+/* Memory that lasts until the arena is cleared. */
+gpointer safeguard_arena_reserve (SafeguardArena *self, gsize size);
+/* The same, filled with zeros. */
 gpointer safeguard_arena_allocate (SafeguardArena *self, gsize size);
 /* Returns NULL if @text is NULL. */
 char *safeguard_arena_copy_text (SafeguardArena *self, const char *text);

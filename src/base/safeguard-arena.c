@@ -7,7 +7,7 @@
 #define BLOCK_SIZE 8192
 
 gpointer
-safeguard_arena_allocate (SafeguardArena *self, gsize size)
+safeguard_arena_reserve (SafeguardArena *self, gsize size)
 {
   size = (MAX (size, 1) + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;
   if (size > self->n_free)
@@ -22,7 +22,13 @@ safeguard_arena_allocate (SafeguardArena *self, gsize size)
   self->free += size;
   self->n_free -= size;
 
-  return memset (memory, 0, size);
+  return memory;
+}
+
+gpointer
+safeguard_arena_allocate (SafeguardArena *self, gsize size)
+{
+  return memset (safeguard_arena_reserve (self, size), 0, size);
 }
 
 char *
@@ -33,7 +39,7 @@ safeguard_arena_copy_text (SafeguardArena *self, const char *text)
 
   gsize size = strlen (text) + 1;
 
-  return memcpy (safeguard_arena_allocate (self, size), text, size);
+  return memcpy (safeguard_arena_reserve (self, size), text, size);
 }
 
 void

@@ -50,12 +50,6 @@ safeguard_held_record_free (SafeguardHeldRecord *self)
   g_free (self);
 }
 
-static GPtrArray *
-new_list (void)
-{
-  return g_ptr_array_new_with_free_func ((GDestroyNotify)safeguard_held_record_free);
-}
-
 static void
 free_cache (gpointer data)
 {
@@ -181,7 +175,7 @@ safeguard_door_take_held (SafeguardDoor *door, const char *token)
 void
 safeguard_door_drop_held (SafeguardDoor *door, const char *id)
 {
-  g_autoptr (GPtrArray) dropped = new_list (); /* freed outside the lock */
+  g_autoslist (SafeguardHeldRecord) dropped = NULL; /* freed outside the lock */
   GHashTableIter iter;
   gpointer other;
 
@@ -191,9 +185,9 @@ safeguard_door_drop_held (SafeguardDoor *door, const char *id)
   g_hash_table_iter_init (&iter, self->by_token);
   while (g_hash_table_iter_next (&iter, NULL, &other))
     if (g_str_equal (safeguard_area_record_get_id (((SafeguardHeldRecord *)other)->record), id))
-      g_ptr_array_add (dropped, other);
-  for (guint i = 0; i < dropped->len; i++)
-    steal (self, dropped->pdata[i]);
+      dropped = g_slist_prepend (dropped, other);
+  for (const GSList *link = dropped; link != NULL; link = link->next)
+    steal (self, link->data);
   G_UNLOCK (held);
 }
 
@@ -211,7 +205,7 @@ compare_expiries (gconstpointer a, gconstpointer b, gpointer unused)
 
 /* Moves the oldest records out of @queue. Their results, which are much larger, go to @results. */
 static void
-trim (Cache *self, GQueue *queue, guint max_length, GPtrArray *results)
+trim (Cache *self, GQueue *queue, guint max_length, GSList **results)
 {
   gsize n_events = 0;
 
@@ -223,14 +217,14 @@ trim (Cache *self, GQueue *queue, guint max_length, GPtrArray *results)
 
       n_events -= oldest->n_events;
       if (oldest->result != NULL)
-        g_ptr_array_add (results, g_steal_pointer (&oldest->result));
+        *results = g_slist_prepend (*results, g_steal_pointer (&oldest->result));
       oldest->place = g_sequence_insert_sorted (self->expected, oldest, compare_expiries, NULL);
       self->expected_size += oldest->n_events + RECORD_OVERHEAD;
     }
 }
 
 static void
-drop_expired (Cache *self, GPtrArray *dropped)
+drop_expired (Cache *self, GSList **dropped)
 {
   while (!g_sequence_is_empty (self->expected))
     {
@@ -238,19 +232,19 @@ drop_expired (Cache *self, GPtrArray *dropped)
 
       if (get_expiry (first) > self->clock)
         return;
-      g_ptr_array_add (dropped, steal (self, first));
+      *dropped = g_slist_prepend (*dropped, steal (self, first));
     }
 }
 
 /* Drops those that are needed last, so a caller with too many records still finds most of them. */
 static void
-drop_excess (Cache *self, GPtrArray *dropped)
+drop_excess (Cache *self, GSList **dropped)
 {
   while (self->expected_size > MAX_OLDER_EVENTS)
     {
       GSequenceIter *last = g_sequence_iter_prev (g_sequence_get_end_iter (self->expected));
 
-      g_ptr_array_add (dropped, steal (self, g_sequence_get (last)));
+      *dropped = g_slist_prepend (*dropped, steal (self, g_sequence_get (last)));
     }
 }
 
@@ -258,8 +252,8 @@ void
 safeguard_door_hold (SafeguardDoor *door, SafeguardHeldRecord *held)
 {
   /* These are freed outside the lock. */
-  g_autoptr (GPtrArray) dropped = new_list ();
-  g_autoptr (GPtrArray) results = g_ptr_array_new_with_free_func (g_object_unref);
+  g_autoslist (SafeguardHeldRecord) dropped = NULL;
+  g_autoslist (SafeguardResult) results = NULL;
 
   held->n_events = safeguard_area_record_get_revision (held->record);
   held->link.data = held;
@@ -273,8 +267,8 @@ safeguard_door_hold (SafeguardDoor *door, SafeguardHeldRecord *held)
   held->last_used = ++self->clock;
   g_hash_table_insert (self->by_token, held->token, held);
   g_queue_push_tail_link (queue, &held->link);
-  trim (self, queue, held->is_brief ? MAX_BRIEF : MAX_RECENT, results);
-  drop_expired (self, dropped);
-  drop_excess (self, dropped);
+  trim (self, queue, held->is_brief ? MAX_BRIEF : MAX_RECENT, &results);
+  drop_expired (self, &dropped);
+  drop_excess (self, &dropped);
   G_UNLOCK (held);
 }
