@@ -193,12 +193,7 @@ class Value {
 for (const [name, {parent, attributes}] of Object.entries(TYPES)) {
   const base = parent ? classes[parent] : Value;
   /** @type {typeof Value} */
-  const made = class extends base {
-    // The default constructor would collect and spread the arguments, which is slow.
-    constructor(/** @type {any} */ data, /** @type {Fetch} */ fetch, /** @type {string} */ path, /** @type {number} */ row = NO_ROW) {
-      super(data, fetch, path, row);
-    }
-  };
+  const made = class extends base {};
   Object.defineProperty(made, 'name', {value: name});
   const shown = [...base.shown];
   Object.defineProperty(made, 'shown', {value: shown});
