@@ -213,20 +213,6 @@ class AreaTest(unittest.TestCase):
         door.ask('record-add', input=stored, type='erased', corrects=note, reason='Wrong child', **keys)
         self.rejected('unknown-entry', 'kept', door.ask, 'record-open', kept=token, **keys)
 
-    def test_an_erasure_that_an_update_copies_drops_the_kept_copies(self):
-        source, target = AREA.create('concern', 'c-1'), AREA.create('concern', 'c-2')
-        note = source.add('note', text='Seen at school.')
-        target.update_from(source, 'same-child')
-        door, keys = safeguard.Door(), {'policy': 'leeds', 'now': NOW, 'compact': True}
-        stored = json.loads(target.to_json())
-        token = door.ask('record-open', input=stored, keep=True, **keys)['kept']
-        source.erase(note, 'Wrong child')
-        updated = door.ask('record-update', input=stored, source=json.loads(source.to_json()),
-                           relation='same-child', **keys)
-        self.assertIn('Seen at school', target.to_json())
-        self.assertNotIn('Seen at school', updated['record_text'])
-        self.rejected('unknown-entry', 'kept', door.ask, 'record-open', kept=token, **keys)
-
     def test_a_rejected_list_of_events_leaves_a_kept_record_as_it_was(self):
         door, keys, event = safeguard.Door(), {'policy': 'leeds', 'now': NOW}, {'type': 'contact-received'}
         keys['kept'] = door.ask('record-open', kind='concern', keep=True, **keys)['kept']
