@@ -156,5 +156,16 @@ class Conversions(unittest.TestCase):
                 values.whole_number('position', value)
 
 
+class Text(unittest.TestCase):
+    def test_each_encoding_gives_the_same_text(self):
+        for encoding in 'utf-8', 'utf-8-sig', 'utf-16', 'cp1252':
+            self.assertEqual(Safeguard.decode_text(GLib.Bytes.new('Amount (£)'.encode(encoding))), 'Amount (£)')
+
+    def test_a_nul_is_rejected(self):
+        with self.assertRaises(GLib.Error) as caught:
+            Safeguard.decode_text(GLib.Bytes.new(b'Amount\0 paid'))
+        self.assertTrue(caught.exception.matches(Safeguard.Error.quark(), Safeguard.Error.CONTAINS_NUL))
+
+
 if __name__ == '__main__':
     unittest.main()
