@@ -349,9 +349,10 @@ class Packs(unittest.TestCase):
         self.assertEqual(raised.exception.code, 'wrong-value')
 
     def test_a_long_term_means_the_same_however_often_it_is_used(self):
-        terms = {'long': [{'all': [{'not': 'very-young'}] * 60 + ['child-seen']}], 'very-young': [{'age': {'under': 5}}]}
+        terms = {'very-young': [{'age': {'under': 5}}]}
+        terms['long'] = [{'all': [{'not': 'very-young'}] * 60 + ['child-seen']}]
         terms |= {f'use-{n}': [['long'] * 20] for n in range(60)}
-        steps = {f'write-up-{n}': {'starts': [['child-seen', f'use-{n}']], 'do': 'Write up the visit.'} for n in (0, 59)}
+        steps = {f'write-up-{n}': {'starts': [['child-seen', f'use-{n}']], 'do': 'Write it up.'} for n in (0, 59)}
         area = open_with(casework={'terms': terms, 'steps': steps})
         for age, expected in (4, 0), (7, 2):
             case = Case(area, age=age, neglect=True)
