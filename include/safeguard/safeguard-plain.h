@@ -78,6 +78,12 @@ extern "C"
                                                     const char *const *names,
                                                     int32_t n_files);
 
+  /* Converts the @size bytes of a file in UTF-8, UTF-16 or Windows-1252 to a string for a request.
+   * An error calls the file @name. Returns the string, for safeguard_plain_free(), or NULL, and
+   * then safeguard_plain_last_error() says why. Since 1.15. */
+  SAFEGUARD_PLAIN char *
+  safeguard_plain_decode_text (const void *data, int64_t size, const char *name);
+
   /* Flags for safeguard_plain_write_file(). Since 1.3. */
   enum
   {

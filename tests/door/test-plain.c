@@ -70,6 +70,15 @@ main (void)
   n_wrong += safeguard_plain_write_file (".", "a", 1, NULL, SAFEGUARD_PLAIN_WRITE_FORCE) != 0;
   expect ("writing to a folder", safeguard_plain_last_error (), "file-unwritable");
 
+  char *pound = safeguard_plain_decode_text ("Amount (\xa3)", 10, "fund.csv");
+
+  expect ("a file in Windows-1252", pound, "Amount (£)");
+  safeguard_plain_free (pound);
+  n_wrong += safeguard_plain_decode_text (NULL, 1, NULL) != NULL;
+  n_wrong += safeguard_plain_decode_text ("a", -1, NULL) != NULL;
+  n_wrong += safeguard_plain_decode_text ("Amount\0 paid", 12, "fund.csv") != NULL;
+  expect ("a file with a NUL", safeguard_plain_last_error (), "contains-nul");
+
   n_wrong += safeguard_plain_find_files ("caseload", NULL, NULL, 0) != NULL;
   n_wrong += safeguard_plain_find_files (NULL, NULL, NULL, 0) != NULL;
   n_wrong += safeguard_plain_find_files ("year", NULL, NULL, -1) != NULL;

@@ -126,6 +126,19 @@ class LoadingTest(unittest.TestCase):
             answer = safeguard.ask('record-open', policy='leeds', now='2026-12-02', input=self.path)
             self.assertEqual(answer['record']['events'][0]['text'], note)
 
+    def test_an_error_beside_a_file_reports_its_danger(self):
+        self.path.write_bytes('{"present": ["immediate-danger"]}'.encode('utf-16'))
+        with self.assertRaises(safeguard.Error) as raised:
+            safeguard.assess('leeds', self.path, reporter=object())
+        self.assertEqual(raised.exception.code, 'wrong-type')
+        self.assertTrue(raised.exception.danger)
+
+    def test_a_file_is_only_ever_the_input(self):
+        self.path.write_text('{}')
+        with self.assertRaises(safeguard.Error) as raised:
+            safeguard.ask('working-days', date='2026-12-02', days=1, input=self.path)
+        self.assertEqual(raised.exception.code, 'unknown-key')
+
     def test_danger_in_each_encoding(self):
         note = {**DANGER, 'text': 'Mum said “the baby isn’t breathing.”'}
         for encoding in ('cp1252', 'utf-16', 'utf-16-be'):

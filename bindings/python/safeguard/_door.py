@@ -8,7 +8,7 @@ from typing import Any, Dict, Iterable, List, Mapping, Optional, Sequence, Tuple
 
 from . import _library
 from ._error import Error, refusal
-from ._request import Path, Written, encode, members, name_of, read_file, today
+from ._request import Path, Written, encode, members, today
 
 Answer = Dict[str, Any]
 Day = Union[str, datetime.date]
@@ -85,10 +85,6 @@ class Door:
 
     def answer(self, request: Union[str, Mapping[str, Any]]) -> Answer:
         """Answers any request to the JSON interface, given as a dict or a JSON string."""
-        if isinstance(request, Mapping) and isinstance(file := request.get('input'), os.PathLike):
-            content = read_file(file)
-            others = {key: value for key, value in request.items() if key != 'input'}
-            return self._answer_of_files({'input-name': name_of(file), **others}, content, [len(content)])
         return _library.answer(self._open(), self._text_of(request))
 
     def ask(self, verb: str, **keys: Any) -> Answer:

@@ -28,6 +28,7 @@ _FUNCTIONS: Dict[str, Sequence[Any]] = {
     'answer': (_POINTER, _NUMBER, _TEXT),
     'answer_files': (_POINTER, _NUMBER, _TEXT, _TEXT, ctypes.POINTER(_NUMBER), ctypes.c_int32, _WATCH, _POINTER),
     'find_files': (_POINTER, _TEXT, ctypes.POINTER(_TEXT), ctypes.POINTER(_TEXT), ctypes.c_int32),
+    'decode_text': (_POINTER, _TEXT, _NUMBER, _TEXT),
     'write_file': (ctypes.c_int32, _TEXT, _TEXT, _NUMBER, ctypes.POINTER(_TEXT), ctypes.c_int32),
     'load_record': (_POINTER, _NUMBER, _TEXT, _TEXT),
     'save_record': (_POINTER, _NUMBER, _TEXT, _TEXT, _TEXT, _NUMBER, _TEXT),
@@ -57,7 +58,7 @@ def _load() -> ctypes.CDLL:
             function = getattr(library, f'safeguard_plain_{name}')
             function.restype, function.argtypes = result, arguments
     except (OSError, AttributeError) as error:
-        raise ImportError(f'safeguard could not load {_NAME} version 1.10 or later ({error}). '
+        raise ImportError(f'safeguard could not load {_NAME} version 1.15 or later ({error}). '
                           'Install the libsafeguard wheel or the Debian package libsafeguard-1-0.') from error
     return library
 
@@ -133,6 +134,16 @@ def answer_of_record(door: int, request: bytes, record: Optional[bytes], read: O
 def find_files(verb: str, paths: Sequence[Optional[bytes]], names: Sequence[bytes]) -> Dict[str, Any]:
     strings = _TEXT * len(paths)
     return _take(_load().safeguard_plain_find_files(verb.encode(), strings(*paths), strings(*names), len(paths)))
+
+
+def decode_text(content: bytes, name: bytes) -> str:
+    pointer = _load().safeguard_plain_decode_text(content, len(content), name)
+    if not pointer:
+        raise _last_error()
+    try:
+        return str(_view(pointer), 'utf-8')
+    finally:
+        _load().safeguard_plain_free(pointer)
 
 
 def write_private_file(path: bytes, data: bytes, inputs: Sequence[bytes], force: bool) -> None:

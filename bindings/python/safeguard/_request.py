@@ -10,6 +10,7 @@ import pathlib
 from typing import Any, Dict, List, Mapping, Tuple, Union
 
 from ._error import Error, refusal
+from ._library import decode_text
 from ._london import find_london
 
 Path = Union[str, 'os.PathLike[str]']
@@ -111,6 +112,11 @@ class Written:
 
     def __init__(self, request: Mapping[str, Any]) -> None:
         self.faults: List[Error] = []
+        file = request.get('input')
+        if isinstance(file, os.PathLike):
+            others = {key: value for key, value in request.items() if key != 'input'}
+            name = name_of(file)
+            request = {'input-text': decode_text(read_file(file), encode(name)), 'input-name': name, **others}
         self.text = self._write(request, '', ())
 
     def _refuse(self, code: str, message: str, path: str) -> str:
