@@ -5,8 +5,8 @@
 #include "safeguard-concern-follow-up-private.h"
 #include "safeguard-concern-searches-private.h"
 
-/* Grouping starts once answers have looked at worries this many times, and so many more for each.
- */
+/* Grouping starts once answers have visited worries MIN_VISITS times, plus VISITS_PER_WORRY for
+ * each worry. */
 #define MIN_VISITS 150
 #define VISITS_PER_WORRY 4
 /* Reading a longer pool counts towards those. */
