@@ -367,7 +367,7 @@ only_recounts_condition (const char *text)
 
   if (has (plain, &PATTERN_PRESENT_TENSE) || has (plain, &PATTERN_CURRENTLY)
       || has (plain, &PATTERN_JUST_NOW) || has (plain, &PATTERN_RECENTLY)
-      || has (plain, &PATTERN_FRESH_REPORT))
+      || has (plain, &PATTERN_FRESH_REPORT) || has (plain, &PATTERN_LATER))
     return FALSE;
 
   g_auto (GStrv) sentences = split_sentences (text);
@@ -378,6 +378,10 @@ only_recounts_condition (const char *text)
     {
       g_autofree char *others = blank_out (normalise (*sentence), &PATTERN_PAST_CONDITION);
 
+      /* A sentence with no tense may say that the condition continues. */
+      if (*g_strchug (*sentence) != '\0' && !says (*sentence, &PATTERN_PAST_TENSE)
+          && !says (*sentence, &PATTERN_DECISION))
+        return FALSE;
       has_list |= says (*sentence, &PATTERN_PAST_CONDITION);
       g_string_append_printf (rest, "%s.", others);
     }

@@ -125,7 +125,11 @@ class SameAsAdded(unittest.TestCase):
 
     def test_the_tense_carries_through_a_list_of_conditions(self):
         for text in ('He was found in the bath, blue and not breathing.', f'{RECOUNTED} CPR was started.',
-                     'The criteria are met because the baby was floppy, unresponsive and not breathing.'):
+                     'The criteria are met because the baby was floppy, unresponsive and not breathing.',
+                     'She was found unconscious and not breathing in her cot by her father.',
+                     'He was unconscious and not breathing, so the criteria are met.',
+                     'He was unconscious and not breathing and was taken to hospital.',
+                     f'{RECOUNTED} Abuse is suspected. The panel has been notified.'):
             record = make('incident', [*INCIDENT, ('criteria-met', {'reason': text})])
             self.assertEqual((urgencies(record), urgencies(unread(record))), ([], []), text)
 
@@ -142,6 +146,11 @@ class SameAsAdded(unittest.TestCase):
             for day in '2026-11-23', '2026-12-01':
                 record = make('incident', [*INCIDENT, ('criteria-met', {'reason': text, 'at': day})])
                 self.assertEqual((urgencies(record), urgencies(unread(record))), (['now'], ['now']), (text, day))
+
+    def test_a_recounted_condition_may_continue(self):
+        for more in 'He remains so.', 'No change since.', 'Nobody can wake him.', 'Mum doing compressions.':
+            record = make('incident', [*INCIDENT, ('criteria-met', {'reason': f'{RECOUNTED} {more}'})])
+            self.assertEqual((urgencies(record), urgencies(unread(record))), (['now'], ['now']), more)
 
     def test_a_fed_record(self):
         record = AREA.create('concern', 'r-1')
