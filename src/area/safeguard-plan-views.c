@@ -170,7 +170,7 @@ safeguard_plan_list_steps (SafeguardResult *result)
   g_ptr_array_extend_and_steal (steps, own);
   offer_advice (plan, steps);
   safeguard_plan_link_outcomes (plan, steps);
-  /* Programs written for 1.3 expect the review of a note first. The advice depends on it. */
+  /* The review of a note comes first, because the advice depends on it. */
   for (guint i = 0, n = 0; i < steps->len; i++)
     if (g_str_equal (safeguard_next_step_get_act (steps->pdata[i]), SAFEGUARD_EVENT_NOTE_REVIEWED))
       g_ptr_array_insert (steps, (int)n++, g_ptr_array_steal_index (steps, i));

@@ -273,7 +273,7 @@ safeguard_stored_note_check_supplied (const SafeguardVocabulary *vocabulary,
 {
   g_autoptr (GPtrArray) items = list_supplied (given);
 
-  /* Callers from before version 1.6 name no source, and could send anything. */
+  /* With no source, an unknown fact is left out. */
   if (safeguard_node_get (given, SAFEGUARD_FIELD_NOTE_SOURCE) == NULL)
     return TRUE;
   for (guint i = 0; i < items->len; i++)
