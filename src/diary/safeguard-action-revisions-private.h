@@ -4,9 +4,9 @@
 
 #include "safeguard-result-private.h"
 
-/* @lengths has revisions of the result's log, shortest first. This removes each that an entry about
- * an action ended, if a longer one or @result itself has all of its calendar events. */
-void safeguard_action_revisions_remove_repeats (SafeguardResult *result, GArray *lengths);
-/* Adds to @out the diary entries that a review's actions had before they ended uncompleted. It
- * leaves out any that only an earlier revision can give. @record is a GRefString. */
+/* Flags each entry of the result's log that is about an action, and leaves it with any calendar
+ * event that it had. (transfer full) */
+gboolean *safeguard_action_revisions_find_harmless (SafeguardResult *result);
+/* Adds to @out the diary entries that a review's actions had before they ended uncompleted.
+ * @record is a GRefString. */
 void safeguard_action_revisions_list_lapsed (char *record, SafeguardResult *result, GPtrArray *out);

@@ -24,6 +24,19 @@ def make_concern(n_actions):
     return json.loads(record.to_json())
 
 
+def make_twin(kind, first, between, n_actions):
+    """A record in which an ordinary entry follows each action."""
+    record, start = AREA.create(kind), date(2026, 12, 20) - timedelta(14 * n_actions)
+    for name, fields in first.items():
+        record.add(name, fields, at=start)
+    for n in range(n_actions):
+        day = start + timedelta(14 * n + 1)
+        record.add('action-agreed', action=f'A{n}', what='Write the plan', due=day + timedelta(10), at=day)
+        record.add('action-completed', action=f'A{n}', at=day + timedelta(7))
+        record.add(*between, at=day + timedelta(8))
+    return json.loads(record.to_json())
+
+
 def measure(work):
     start = time.process_time()
     work()
@@ -48,7 +61,13 @@ def time_entry(stored, n_records):
 
 
 concern = make_concern(50)
-print(f'With 50 actions, a calendar takes {time_diary(concern, True) / time_diary(concern, False):.1f} times its list')
+score = {'likelihood': 3, 'impact': 4}
+for stored in (concern,
+               make_twin('incident', {'authority-aware': {}, 'local-review-decided': {}}, ['progress-monitored'], 50),
+               make_twin('partnership', {}, ['duty-done', {'duty': 'yearly-report'}], 50),
+               make_twin('risk', {'raised': {'what': 'Too few staff', **score}}, ['reviewed', score], 50)):
+    ratio = time_diary(stored, True) / time_diary(stored, False)
+    print(f'With 50 actions, a calendar takes {ratio:.1f} times its list ({stored["kind"]})')
 few = time_entry(concern, 60)
 for count in 70, 700, 3000:
     print(f'With {count:,} records, an entry takes {time_entry(concern, count) / few:.1f} times as long as with 60')

@@ -177,6 +177,62 @@ class Actions(unittest.TestCase):
         self.assertEqual({events[old_uid('review-action', n + 1)] for n in range(60)}, {None})
 
 
+class ReplacedSteps(unittest.TestCase):
+    def check(self, kind, *entries, area=AREA):
+        """Each event that was ever open is still open or is cancelled, with or without actions."""
+        for has_actions in False, True:
+            record, published = area.create(kind, 'r-1'), {}
+            for n, (at, name, fields) in enumerate(entries):
+                if name == 'retracted':
+                    record.retract(fields, 'Wrong record')
+                else:
+                    record.add(name, fields, at=at)
+                if has_actions:
+                    record.add('action-agreed', at=at, action=f'A{n}', what='Write', due='2027-05-05')
+                events = calendar(record)
+                # An old UID is left alone while its duty is still due on that date.
+                missing = {due for uid, due in published.items() if uid not in events}
+                self.assertLessEqual(missing, set(events.values()) if kind == 'partnership' else set(), (name, at))
+                published.update((uid, due) for uid, due in events.items() if due)
+            self.assertLessEqual(set(published), set(events))
+            self.assertIn(None, [events[uid] for uid in published])
+
+    def test_each_round_of_a_duty(self):
+        days = [f'{year}-09-01' for year in range(2022, 2027)]
+        for duty, done in ('yearly-report', days), ('subgroup-reports', [*days, '2026-12-20']):
+            self.check('partnership', ('2022-06-15', 'opened', {}), *((at, 'duty-done', {'duty': duty}) for at in done))
+
+    def test_a_new_date_for_a_duty(self):
+        self.check('partnership', ('2026-11-15', 'opened', {}),
+                   ('2026-11-20', 'redated', {'step': 'subgroup-reports', 'due': '2026-12-14', 'reason': 'Agreed'}),
+                   ('2026-11-27', 'duty-done', {'duty': 'subgroup-reports'}))
+
+    def test_each_round_of_a_process(self):
+        self.check('process', ('2026-08-23', 'opened', {'process': 'home-education'}),
+                   ('2026-09-02', 'home-education-recorded', {}),
+                   *((f'2026-{month}-05', 'home-education-reviewed', {}) for month in (10, 11, 12)),
+                   ('2026-12-17', 'home-education-reviewed', {'review-on': '2026-12-27'}),
+                   ('2026-12-20', 'home-education-ended', {'outcome': 'returned-to-school'}))
+
+    def test_a_dispute_that_goes_on_after_it_closed(self):
+        self.check('dispute', ('2026-11-15', 'raised', {'kind': 'between-practitioners'}),
+                   ('2026-11-20', 'escalated', {}), ('2026-11-21', 'responded', {}), ('2026-11-22', 'resolved', {}),
+                   ('2026-11-26', 'escalated', {'to': 'model-practitioners'}),
+                   area=safeguard.Area.open('kent', now=TODAY))
+
+    def test_a_review_that_is_put_on_hold(self):
+        types = ('authority-aware', 'notification-sent', 'local-review-decided', 'rapid-review-sent',
+                 'local-review-signed-off')
+        self.check('incident', *(('2026-08-24', name, {}) for name in types),
+                   ('2026-09-10', 'publication-planned', {'date': '2026-10-01'}), ('2026-09-26', 'review-written', {}),
+                   ('2026-09-28', 'put-on-hold', {'waiting-for': 'inquest'}))
+
+    def test_an_ending_that_is_retracted(self):
+        self.check('incident', ('2026-08-23', 'authority-aware', {}), ('2026-09-09', 'rapid-review-sent', {}),
+                   ('2026-10-22', 'notification-sent', {}), ('2026-11-03', 'rapid-review-sent', {}),
+                   ('2026-11-03', 'retracted', 'e2'))
+
+
 class Alarms(unittest.TestCase):
     def test_harm_during_an_assessment_is_an_alarm(self):
         record = concern('referral-received', 'referral-decided')
