@@ -62,6 +62,14 @@ class NextCommand(CommandTest):
         questions = self.answer('add', 'r.json', 'facts', 'in-area=yes')['summary']['questions']
         self.assertNotIn('in-area', [question['fact'] for question in questions])
 
+    def test_long_advice_leaves_room_for_a_question(self):
+        self.start('incident', 'authority-aware', 'facts child-died=yes',
+                   f'facts child=B age=3 child-seriously-harmed=yes child-died=no {ABUSE} in-area=yes '
+                   'immediate-danger=no')
+        shown = self.text('show', 'r.json')
+        self.assertIn('[immediate-danger]', shown)
+        self.assertLessEqual(len(shown.splitlines()), 25)
+
     def test_an_answer_without_its_event_suggests_facts(self):
         self.start('incident')
         words = re.search(r"'safeguard add FILE (facts .*?)'", self.error('add', 'r.json', 'in-area=yes'))[1].split()
