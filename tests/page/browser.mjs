@@ -43,6 +43,13 @@ export async function press(page, name) {
   await answered(page);
 }
 
+/** A small list does not show when it was exported, so later work is not known without this date. */
+export async function showCaseloadOn(page, day) {
+  await page.getByText('Change the date', {exact: true}).click();
+  await page.fill('#day', day);
+  await page.getByRole('button', {name: 'Show', exact: true}).click();
+}
+
 /** The page learns of its new size when it is next drawn. */
 export async function resize(page, width, height) {
   await page.setViewportSize({width, height});

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import {readFile} from 'node:fs/promises';
 import {after, before, test} from 'node:test';
-import {answered, start} from './browser.mjs';
+import {answered, showCaseloadOn, start} from './browser.mjs';
 import {sayNewConcern} from './concern.mjs';
 
 let pages;
@@ -72,6 +72,7 @@ test('markup stays text in every field', async () => {
   const page = await pages.open('#caseload');
   await page.setInputFiles('#files', {name: `${MARKUP.replaceAll('/', '')}.csv`, mimeType: 'text/csv',
     buffer: Buffer.from(`Child ID,Referral date,Assessment start date,Assessment completion date\n"${MARKUP.replaceAll('"', '""')}",08/01/2024,09/01/2024,\n`)});
+  await showCaseloadOn(page, '2024-03-31');
   await page.getByRole('rowheader', {name: MARKUP}).waitFor();
   assert.equal(await page.locator('main img').count(), 0);
 });
