@@ -118,9 +118,14 @@ test('the report keeps finance’s totals at midnight, even in a box that had an
   await received.fill('lots');
   await press(page, 'Check these totals');
   await received.fill('');
+  await spent.fill('1,300');
+  await redrawAfter(page, 24 * HOUR, spent);
+  assert.deepEqual([await received.inputValue(), await spent.inputValue()], ['', '1,300']);
+  // A total that agrees with the files needs no box, so it moves to the list of answers.
   await spent.fill('1,200');
   await redrawAfter(page, 24 * HOUR, spent);
-  assert.deepEqual([await received.inputValue(), await spent.inputValue()], ['', '1,200']);
+  await page.getByText('Check or change your answers').click();
+  await page.getByRole('listitem').filter({hasText: /^How much was spent .*1,200/}).waitFor();
 });
 
 test('nothing is drawn again unless time has changed the answer', async () => {
