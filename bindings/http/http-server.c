@@ -22,6 +22,9 @@
 #ifdef G_OS_UNIX
 #include <poll.h>
 #endif
+#ifdef __SANITIZE_THREAD__
+#include <sanitizer/tsan_interface.h>
+#endif
 
 #include "http-answer.h"
 #include "safeguard-to-utf8-private.h"
@@ -78,6 +81,25 @@ typedef struct
 
 static int is_stopping; /* atomic */
 
+/* The thread sanitizer cannot see GLib's locks, so these two tell it. */
+static void
+lock (Server *self)
+{
+  g_mutex_lock (&self->lock);
+#ifdef __SANITIZE_THREAD__
+  __tsan_acquire (&self->lock);
+#endif
+}
+
+static void
+unlock (Server *self)
+{
+#ifdef __SANITIZE_THREAD__
+  __tsan_release (&self->lock);
+#endif
+  g_mutex_unlock (&self->lock);
+}
+
 /* --- connections */
 
 static Connection *
@@ -89,12 +111,12 @@ get_connection (struct MHD_Connection *link)
 static void
 set_deadline (Server *self, Connection *connection, gboolean waits_for_client)
 {
-  g_mutex_lock (&self->lock);
+  lock (self);
   connection->deadline
       = waits_for_client ? g_get_monotonic_time ()
                                + G_TIME_SPAN_SECOND * TRANSFER_FACTOR * self->settings->idle_seconds
                          : G_MAXINT64;
-  g_mutex_unlock (&self->lock);
+  unlock (self);
 }
 
 static void
@@ -112,7 +134,7 @@ on_connection (void *server,
       set_deadline (self, added, TRUE);
       *context = added;
     }
-  g_mutex_lock (&self->lock);
+  lock (self);
   if (added != NULL)
     {
       added->is_spare
@@ -121,7 +143,7 @@ on_connection (void *server,
     }
   else
     g_hash_table_remove (self->connections, *context);
-  g_mutex_unlock (&self->lock);
+  unlock (self);
 }
 
 /* The idle limit alone would let a client keep its connection by sending one byte at a time. */
@@ -461,7 +483,7 @@ stop_requests (Server *self)
   GHashTableIter iter;
   gpointer key;
 
-  g_mutex_lock (&self->lock);
+  lock (self);
   g_hash_table_iter_init (&iter, self->pending);
   while (g_hash_table_iter_next (&iter, &key, NULL))
     if (is_late (key) || has_hung_up (((Request *)key)->socket))
@@ -469,7 +491,7 @@ stop_requests (Server *self)
         g_ptr_array_add (stopped, key);
         g_hash_table_iter_remove (&iter);
       }
-  g_mutex_unlock (&self->lock);
+  unlock (self);
   for (guint i = 0; i < stopped->len; i++)
     {
       Request *request = stopped->pdata[i];
@@ -484,10 +506,10 @@ stop_requests (Server *self)
 static GString *
 take_body (Server *self, Request *request)
 {
-  g_mutex_lock (&self->lock);
+  lock (self);
   GString *body
       = g_hash_table_contains (self->pending, request) ? g_steal_pointer (&request->body) : NULL;
-  g_mutex_unlock (&self->lock);
+  unlock (self);
 
   return body;
 }
@@ -496,9 +518,9 @@ take_body (Server *self, Request *request)
 static void
 finish_request (Server *self, Request *request, HttpReply *reply)
 {
-  g_mutex_lock (&self->lock);
+  lock (self);
   gboolean is_awaited = g_hash_table_remove (self->pending, request);
-  g_mutex_unlock (&self->lock);
+  unlock (self);
 
   if (!is_awaited)
     {
@@ -549,9 +571,9 @@ give_to_workers (Server *self, GThreadPool *workers, struct MHD_Connection *link
   request->cancellable = g_cancellable_new ();
   g_atomic_rc_box_acquire (request);
   MHD_suspend_connection (link);
-  g_mutex_lock (&self->lock);
+  lock (self);
   g_hash_table_add (self->pending, request);
-  g_mutex_unlock (&self->lock);
+  unlock (self);
   /* The pool's threads have all started, so this cannot fail. */
   g_thread_pool_push (workers, request, NULL);
 }
@@ -724,9 +746,9 @@ http_serve (const HttpSettings *settings, GError **error)
             shutdown (listener, SHUT_RDWR);
         }
       g_usleep (100 * G_TIME_SPAN_MILLISECOND);
-      g_mutex_lock (&self.lock);
+      lock (&self);
       g_hash_table_foreach (connections, close_if_late, NULL);
-      g_mutex_unlock (&self.lock);
+      unlock (&self);
       stop_requests (&self);
     }
   g_thread_pool_free (self.workers, FALSE, TRUE);
