@@ -207,6 +207,16 @@ class ReplacedSteps(unittest.TestCase):
                    ('2026-11-20', 'redated', {'step': 'subgroup-reports', 'due': '2026-12-14', 'reason': 'Agreed'}),
                    ('2026-11-27', 'duty-done', {'duty': 'subgroup-reports'}))
 
+    def test_an_agreed_date_is_not_given_to_an_earlier_round(self):
+        entries = (('2026-07-25', 'opened', {}), ('2026-09-09', 'duty-done', {'duty': 'executive-meeting'}),
+                   ('2026-11-20', 'redated', {'step': 'executive-meeting', 'due': '2027-01-08', 'reason': 'Agreed'}))
+        area = safeguard.Area.open('leeds', now=TODAY)
+        self.check('partnership', *entries, area=area)
+        record = area.create('partnership', 'r-1')
+        for at, name, fields in entries:
+            record.add(name, fields, at=at)
+        self.assertEqual(diary(record, icalendar=True)['icalendar'].count('DTSTART;VALUE=DATE:20270108'), 1)
+
     def test_each_round_of_a_process(self):
         self.check('process', ('2026-08-23', 'opened', {'process': 'home-education'}),
                    ('2026-09-02', 'home-education-recorded', {}),
