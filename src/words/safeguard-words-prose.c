@@ -358,6 +358,16 @@ has_harm_clause (const char *text, When when, SafeguardProseCheck check)
          || has_sentence (clauses, when, check, SAFEGUARD_PROSE_HARM);
 }
 
+/* Words with no tense, such as "Condition unchanged", may say that a condition continues. */
+static gboolean
+may_be_about_now (const char *sentence)
+{
+  g_autofree char *rest = blank_out (normalise (sentence), &PATTERN_DECISION);
+
+  return rest[strspn (rest, " ,")] != '\0' && !has (rest, &PATTERN_ACCOUNT)
+         && !has (rest, &PATTERN_DIED);
+}
+
 /* In "He was unconscious and not breathing", the last words have no tense of their own. Returns
  * whether such a list is the only reason that @text appears to describe present danger. */
 static gboolean
@@ -378,9 +388,7 @@ only_recounts_condition (const char *text)
     {
       g_autofree char *others = blank_out (normalise (*sentence), &PATTERN_PAST_CONDITION);
 
-      /* A sentence with no tense may say that the condition continues. */
-      if (*g_strchug (*sentence) != '\0' && !says (*sentence, &PATTERN_PAST_TENSE)
-          && !says (*sentence, &PATTERN_DECISION))
+      if (may_be_about_now (*sentence))
         return FALSE;
       has_list |= says (*sentence, &PATTERN_PAST_CONDITION);
       g_string_append_printf (rest, "%s.", others);

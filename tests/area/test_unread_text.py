@@ -140,6 +140,8 @@ class SameAsAdded(unittest.TestCase):
                      'Notification was late, child currently unconscious.',
                      'The girl was readmitted, unconscious and not breathing.',
                      'He was found unconscious and not breathing yesterday.',
+                     'He was found unconscious and not breathing at 3pm.',
+                     'He was unconscious and not breathing on readmission.',
                      'He was unconscious and not breathing, and is not breathing now.',
                      'He was unconscious and not breathing, then returned home at immediate risk of serious harm.',
                      f'{RECOUNTED} Currently in resus.', f'{RECOUNTED} Paramedics are with him.'):
@@ -148,7 +150,8 @@ class SameAsAdded(unittest.TestCase):
                 self.assertEqual((urgencies(record), urgencies(unread(record))), (['now'], ['now']), (text, day))
 
     def test_a_recounted_condition_may_continue(self):
-        for more in 'He remains so.', 'No change since.', 'Nobody can wake him.', 'Mum doing compressions.':
+        for more in ('He remains so.', 'No change since.', 'Nobody can wake him from his bed.',
+                     'Condition unchanged.', 'Ambulance needed.', 'Criteria met - mum doing compressions.'):
             record = make('incident', [*INCIDENT, ('criteria-met', {'reason': f'{RECOUNTED} {more}'})])
             self.assertEqual((urgencies(record), urgencies(unread(record))), (['now'], ['now']), more)
 
