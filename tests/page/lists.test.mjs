@@ -3,7 +3,7 @@
 // The lists of a caseload: who works with whom, what is wrong in the files, and the children behind a measure.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
-import {AXE, resize, saved, start} from './browser.mjs';
+import {AXE, resize, saved, showCaseloadOn, start} from './browser.mjs';
 
 let pages;
 before(async () => {
@@ -24,6 +24,7 @@ A-8,31/02/2024,,,North,P. Lane
 const open = async () => {
   const page = await pages.open('#caseload');
   await page.setInputFiles('#files', {name: 'cases.csv', mimeType: 'text/csv', buffer: Buffer.from(LIST)});
+  await showCaseloadOn(page, '2024-03-31');
   await page.getByRole('heading', {name: /^3 tasks were overdue on .* for 3 children$/}).waitFor();
   return page;
 };
@@ -108,6 +109,7 @@ B-2,05/02/2024,05/02/2024,
 B-3,02/10/2023,02/10/2023,
 `;
   await page.setInputFiles('#files', {name: 'soon.csv', mimeType: 'text/csv', buffer: Buffer.from(soon)});
+  await showCaseloadOn(page, '2024-03-31');
   await page.getByRole('link', {name: 'due in the next 10 working days'}).click();
   assert.equal(await page.locator('#list').innerText(), 'Due in the next 10 working days');
   assert.deepEqual(await page.locator('.sg-list tbody th').allInnerTexts(), ['B-2', 'B-1']);

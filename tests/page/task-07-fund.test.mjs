@@ -327,7 +327,8 @@ test('a spreadsheet is used only after its guesses are confirmed', async () => {
   await choose(fileOf('refunds.csv', ['Date,Agency,Budget line,Money in,Money out', '01/05/2026,Police,Contribution,1000,',
     '02/05/2026,Health,Contribution,-30,', '01/06/2026,,Training,,-50', '02/06/2026,,Venues,,200'].join('\n')));
   await press(page, 'Use these figures');
-  assert.deepEqual(await figures(page), ['Not recorded', '£1,050', '£230', '£820']);
+  // A refund reduces its own side: 1,000 - 30 received, and 200 - 50 spent.
+  assert.deepEqual(await figures(page), ['Not recorded', '£970', '£150', '£820']);
 
   await press(page, 'Start again');
   await press(page, 'Continue');

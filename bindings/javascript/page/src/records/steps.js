@@ -8,7 +8,8 @@ import {STEP_DONE} from './progress.js';
 /** @typedef {import('./types').RecordView} RecordView */
 
 const MAX_BUTTONS = 6;
-const MAX_UNFOLDED = 31;
+// A fund's list stays unfolded, because an error message points to one of its entries.
+const MAX_UNFOLDED = 33;
 
 /**
  * Every other type of event that the record accepts.
