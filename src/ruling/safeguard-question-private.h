@@ -15,6 +15,8 @@ void safeguard_question_set_narrows (SafeguardQuestion *self, const char *fact);
 const char *safeguard_question_peek_narrows (SafeguardQuestion *self);
 /* The same question, about the child with the id @child. (transfer full) */
 SafeguardQuestion *safeguard_question_copy_for_child (SafeguardQuestion *self, const char *child);
+/* Whether one of the first @n questions is about @fact. */
+gboolean safeguard_questions_include (const GPtrArray *questions, guint n, const char *fact);
 /* Whether one of @questions, of SafeguardQuestion, asks for the same fact. */
 gboolean safeguard_question_is_among (GPtrArray *questions, SafeguardQuestion *question);
 void safeguard_question_write (gpointer question, SafeguardJson *builder);

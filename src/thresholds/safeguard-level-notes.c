@@ -128,7 +128,7 @@ ask_about_hint (SafeguardLevelRuling *self, GPtrArray *out)
     return;
   if (fact == SAFEGUARD_NO_FACT || safeguard_facts_is_known (self->facts, (guint)fact))
     return;
-  if (!safeguard_level_ruling_is_asked (out, out->len, SAFEGUARD_FACT_ANY_SIGN))
+  if (!safeguard_questions_include (out, out->len, SAFEGUARD_FACT_ANY_SIGN))
     g_ptr_array_add (
         out, safeguard_question_new (
                  SAFEGUARD_FACT_ANY_SIGN,
@@ -142,7 +142,7 @@ safeguard_level_ruling_ask_about_notes (SafeguardLevelRuling *self, GPtrArray *o
 {
   g_autoptr (GPtrArray) rest = g_ptr_array_new_with_free_func (g_object_unref);
   guint n_first
-      = safeguard_level_ruling_is_asked (out, MIN (out->len, 1), SAFEGUARD_FACT_DANGER) ? 1 : 0;
+      = safeguard_questions_include (out, MIN (out->len, 1), SAFEGUARD_FACT_DANGER) ? 1 : 0;
 
   for (guint i = n_first; i < out->len; i++)
     g_ptr_array_add (rest, g_object_ref (g_ptr_array_index (out, i)));
@@ -157,7 +157,7 @@ safeguard_level_ruling_ask_about_notes (SafeguardLevelRuling *self, GPtrArray *o
       SafeguardQuestion *question = g_ptr_array_index (rest, i);
       const char *fact = safeguard_question_get_fact (question);
 
-      if (!safeguard_level_ruling_is_asked (out, n_own, fact)
+      if (!safeguard_questions_include (out, n_own, fact)
           && !is_answered (SAFEGUARD_RULING (self)->notes, fact))
         g_ptr_array_add (out, g_object_ref (question));
     }

@@ -112,8 +112,6 @@ gboolean safeguard_level_ruling_asks_harm_first (SafeguardLevelRuling *self);
 /* Adds the open questions about danger, then those about harm. */
 void
 safeguard_level_ruling_ask_of_safety (SafeguardLevelRuling *self, const char *from, GPtrArray *out);
-/* Whether one of the first @n questions is about the fact. */
-gboolean safeguard_level_ruling_is_asked (const GPtrArray *questions, guint n, const char *fact);
 /* The facts with the changes that are needed before that level could be shown. A low level needs
  * harm to be ruled out. Each change is added to @steps as a SafeguardTableChange.
  * (transfer full) */

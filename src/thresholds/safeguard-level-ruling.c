@@ -6,6 +6,7 @@
 #include "safeguard-table-private.h"
 #include "safeguard-level-fallback-private.h"
 #include "safeguard-level-outside-england-private.h"
+#include "safeguard-question-private.h"
 
 /**
  * SafeguardLevelRuling:
@@ -133,7 +134,7 @@ add_own_questions (SafeguardLevelRuling *self, GPtrArray *out)
       SafeguardQuestion *question = g_ptr_array_index (others, i);
 
       /* Police protection, say, is known or it is not; nobody is asked about it out of the blue. */
-      if (!safeguard_level_ruling_is_asked (out, first, safeguard_question_get_fact (question))
+      if (!safeguard_questions_include (out, first, safeguard_question_get_fact (question))
           && !safeguard_duties_is_told (self->thresholds->duties,
                                         safeguard_question_get_fact (question)))
         g_ptr_array_add (out, g_object_ref (question));

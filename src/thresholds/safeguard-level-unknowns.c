@@ -289,7 +289,7 @@ safeguard_level_ruling_ask_what_could_raise (SafeguardLevelRuling *self,
       const SafeguardFactDeclaration *fact = safeguard_vocabulary_get_fact (vocabulary, i);
 
       if (!is_worth_asking (self, &trial, i)
-          || safeguard_level_ruling_is_asked (out, n_earlier, fact->id))
+          || safeguard_questions_include (out, n_earlier, fact->id))
         continue;
 
       SafeguardQuestion *question = safeguard_question_new (fact->id, fact->ask, from, to, TRUE);

@@ -133,36 +133,26 @@ reports_sign (SafeguardConcern *concern, const char *type, const char *id)
                 == safeguard_vocabulary_find (vocabulary, id);
 }
 
-/* Whether an event up to @now says since when the fact @id has been known. */
+/* Whether an event up to @now says since when the fact @id has been known. If none does, this sets
+ * @is_reported to whether a later event reports it as a sign of harm. */
 static gboolean
-is_dated (SafeguardConcern *concern, const char *id, SafeguardMoment now)
+is_dated (SafeguardConcern *concern, const char *id, SafeguardMoment now, gboolean *is_reported)
 {
   const GPtrArray *events = SAFEGUARD_RECORD (concern)->events;
   gconstpointer rule = find_event_rule (concern, id);
 
+  *is_reported = FALSE;
   for (guint i = 0; i < events->len; i++)
     {
       const char *type = safeguard_event_get_event_type (events->pdata[i]);
-      gboolean is_other_name = (rule != NULL && rule == find_event_rule (concern, type))
-                               || reports_sign (concern, type, id);
+      gboolean is_sign = reports_sign (concern, type, id);
+      gboolean is_other_name = is_sign || (rule != NULL && rule == find_event_rule (concern, type));
 
       if ((g_str_equal (type, id) || is_other_name)
           && safeguard_moment_compare (safeguard_event_peek_moment (events->pdata[i]), &now) <= 0)
         return TRUE;
+      *is_reported |= is_sign;
     }
-
-  return FALSE;
-}
-
-/* Whether an event of any date reports the sign of harm @id. */
-static gboolean
-is_reported (SafeguardConcern *concern, const char *id)
-{
-  const GPtrArray *events = SAFEGUARD_RECORD (concern)->events;
-
-  for (guint i = 0; i < events->len; i++)
-    if (reports_sign (concern, safeguard_event_get_event_type (events->pdata[i]), id))
-      return TRUE;
 
   return FALSE;
 }
@@ -185,10 +175,12 @@ import_concern (SafeguardAreaRecord *record,
   safeguard_readings_share (concern, undated);
   SAFEGUARD_FACTS_FOREACH (fact, facts)
     {
-      if (is_dated (concern, ids[fact], now))
+      gboolean is_reported;
+
+      if (is_dated (concern, ids[fact], now, &is_reported))
         safeguard_facts_clear (undated->facts, fact);
       /* The handle counts a later event of harm now, so a "no" must not hide that either. */
-      else if (is_reported (concern, ids[fact]))
+      else if (is_reported)
         {
           safeguard_facts_clear (undated->facts, fact);
           safeguard_facts_set_flag (undated->facts, fact, TRUE, NULL);
