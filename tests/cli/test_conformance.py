@@ -46,6 +46,10 @@ def can_be_said(request):
             and not (request['verb'] == 'fund-statement' and 'year' not in request))
 
 
+def is_undated(request):
+    return 'on' not in request and 'at' not in request
+
+
 def without_places(answer):
     """A place in the user's file is not the same as a place in a request."""
     if isinstance(answer, list):
@@ -69,6 +73,8 @@ class ConformanceTest(CommandTest):
             if key in request and not (key == 'policy' and shown):
                 words += [f'--{key}', str(request[key])]
         words += [f'--{key}' for key in FLAGS if request.get(key)]
+        if request.get('model') is False:
+            words.append('--no-model')
         for event, when in request.get('events', {}).items():
             words += ['--event', f'{event}={when}']
         if shown:
@@ -102,25 +108,30 @@ class ConformanceTest(CommandTest):
         return words
 
     def serve(self, requests):
-        """The command adds today's date to its request."""
-        today = datetime.datetime.now(zoneinfo.ZoneInfo('Europe/London')).date().isoformat()
-        given = ''.join(json.dumps({'today': today, **request}) + '\n' for request in requests)
+        given = ''.join(json.dumps(request) + '\n' for request in requests)
         return [json.loads(line) for line in self.text('serve', *PACKS, given=given.encode()).splitlines()]
 
     def test_all(self):
         vectors = [(f'{path.stem}: {vector["name"]}', vector) for path in sorted(CONFORMANCE.glob('vectors/*.json'))
                    for vector in json.loads(path.read_text()) if can_be_said(vector['request'])]
-        answers = self.serve(vector['request'] for _, vector in vectors)
-        for (name, vector), answer in zip(vectors, answers, strict=True):
+        today = datetime.datetime.now(zoneinfo.ZoneInfo('Europe/London')).date().isoformat()
+        # The command adds today's date to its request. For a case, it would also add the time.
+        requests = [{'at': today, **request} if request['verb'] in OF_A_CASE and is_undated(request) else request
+                    for request in (vector['request'] for _, vector in vectors)]
+        answers = self.serve({'today': today, **request} for request in requests)
+        timeless = self.serve(vector['request'] for _, vector in vectors)
+        for (name, vector), request, answer, without_today in zip(vectors, requests, answers, timeless, strict=True):
             with self.subTest(name):
                 expected = copy.deepcopy(vector['expect'])
                 # A place in the user's file is another one than in the request.
                 for key in ('at', 'source'):
                     expected.get('error', {}).pop(key, None)
                     expected.get('danger', {}).pop(key, None)
-                _status, out, err = self.run_command(*self.arguments(vector['request']), *PACKS, '--json')
+                _status, out, err = self.run_command(*self.arguments(request), *PACKS, '--json')
                 self.assertEqual(err, '')
-                self.assertIsNone(missing(expected, json.loads(out)))
+                # An undated example expects no states, but the command always knows today's date.
+                depends_on_today = is_undated(vector['request']) and answer != without_today
+                self.assertIsNone(missing(expected, without_today if depends_on_today else json.loads(out)))
                 self.assertEqual(without_places(json.loads(out)), without_places(answer))
         self.assertGreaterEqual(len(vectors), 116)
         self.assertEqual({vector['request']['verb'] for _, vector in vectors}, set(VERBS))
