@@ -107,7 +107,7 @@ static const Section sections[] = {
      "timescales",
      SAFEGUARD_ASPECT_HOLIDAY,
      TRUE,
-     {{"date", "day"}, {"published", "published"}}},
+     {{"date", "day"}, {"published", "published"}, {"bank-holiday", "bank-holiday"}}},
     {"actors", "governance", SAFEGUARD_ASPECT_AGENCY, FALSE, {{"partner", "partner"}}},
     {"governance.bodies",
      "governance",

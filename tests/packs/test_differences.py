@@ -30,6 +30,7 @@ FOLDERS = ('tests/policy/packs', 'tests/partnerships', 'tests/conformance/packs'
 TOLD = {
     'words for people: another wording is no difference':
         r'.+\.(name|title|note|because|says|ask|help|goes-to)|immediate-risk\.route|fund-reserve\.purpose|names\..+'
+        r'|fund-contributor\.successor|fund-successor\.from'
         r'|pack\.documents|sunset\.what|vote\.about|duty(-told)?\.(agreement|by|do|family|headline|short|steps|who|why)'
         r'|incident-act\.(anywhere|by|do|who)|further-step\.(do|who)|field\.(follow-up|once-for-each)\.do'
         r'|(first-screen|first-screen-step|screen-step|timescale-screen|timescale-words)\..+'

@@ -53,6 +53,8 @@ calendar:
   year-begins: 1 April
   holidays:
     fair: {name: Day of the fair, rule: first-monday-of-may, from: 2020, to: 2030, cite: {document: rules}}
+  one-offs:
+    pageant: {name: Day of the pageant, date: 2029-06-12, bank-holiday: true, cite: {document: rules}}
   meetings: {executive-meets: [2024-05-14, 2024-11-12]}
   school:
     terms: [{from: 2024-01-08, to: 2024-03-28}, {from: 2024-04-15, to: 2024-07-23}]
