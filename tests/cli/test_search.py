@@ -175,10 +175,10 @@ class SearchTest(CommandTest):
         self.assertEqual(results[0]['found_in'], 'policy')
         self.assertNotIn('other-area', {result['found_in'] for result in results})
 
-    def test_the_model_answers_only_if_asked(self):
+    def test_the_model_answers_unless_it_is_turned_off(self):
         arguments = ('search', '--explain', '--policy', 'leeds', '--on', '2026-06-01', 'vote')
-        self.assertNotIn('model', {result['basis'] for result in self.answer(*arguments)['results']})
-        self.assertIn('model', {result['basis'] for result in self.answer(*arguments, '--model')['results']})
+        self.assertNotIn('model', {result['basis'] for result in self.answer(*arguments, '--no-model')['results']})
+        self.assertIn('model', {result['basis'] for result in self.answer(*arguments)['results']})
 
     def test_typos_and_unknown_words(self):
         answer = self.search('Polcie contributoin zzzqqq', edition('stockport-2017'))

@@ -13,6 +13,7 @@ import unittest
 import printed
 
 TOLD = 'could not be written'
+SAVED = 'your change was saved, so do not repeat it'
 
 
 def lost(command, folder):
@@ -46,13 +47,14 @@ class UnwrittenTest(unittest.TestCase):
                     continue
                 if command.startswith('safeguard new '):  # It never replaces a file.
                     command = f'rm -f {command.split()[3]}; {command}'
+                told = SAVED if re.search(r'\bsafeguard (new|add|correct) (?!.*--list)', command) else TOLD
                 if printed.run(['sh', '-c', command], copy).stdout:
                     status, said = lost(command, copy)
-                    found += [] if status == 1 and TOLD in said else [f'{command}: {status} {said}']
+                    found += [] if status == 1 and told in said else [f'{command}: {status} {said}']
                 # Where it is no other form of the answer, the command line is not understood.
                 status, said = lost(f'{command} --json', copy)
                 tried = tried or status == 1
-                found += [] if status == 2 or (status == 1 and TOLD in said) else [f'{command} --json: {status} {said}']
+                found += [] if status == 2 or (status == 1 and told in said) else [f'{command} --json: {status} {said}']
             return found if tried else [f'{verb}: nothing was lost']
 
     def test_every_verb(self):
