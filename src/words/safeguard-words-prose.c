@@ -358,14 +358,31 @@ has_harm_clause (const char *text, When when, SafeguardProseCheck check)
          || has_sentence (clauses, when, check, SAFEGUARD_PROSE_HARM);
 }
 
-/* Words with no tense, such as "Condition unchanged", may say that a condition continues. */
+/* A clause with no tense, such as "condition unchanged", may say that a condition continues. One
+ * with a time, such as "at 3pm", may describe a new emergency. */
 static gboolean
 may_be_about_now (const char *sentence)
 {
-  g_autofree char *rest = blank_out (normalise (sentence), &PATTERN_DECISION);
+  static const char *const dashes[] = {" -", "- ", "–", "—"};
+  g_autoptr (GString) marked = g_string_new (sentence);
 
-  return rest[strspn (rest, " ,")] != '\0' && !has (rest, &PATTERN_ACCOUNT)
-         && !has (rest, &PATTERN_DIED);
+  for (guint i = 0; i < G_N_ELEMENTS (dashes); i++)
+    g_string_replace (marked, dashes[i], ",", 0);
+
+  g_autofree char *plain = normalise (marked->str);
+  g_autofree char *rest = safeguard_pattern_replace (&PATTERN_PAST_CONDITION, plain, "was");
+
+  rest = blank_out (blank_out (rest, &PATTERN_DECISION), &PATTERN_CONJUNCTION);
+
+  g_auto (GStrv) clauses = g_strsplit (rest, ",", -1);
+
+  for (char **clause = clauses; *clause != NULL; clause++)
+    if (has (*clause, &PATTERN_OCCASION)
+        || ((*clause)[strspn (*clause, " ")] != '\0' && !has (*clause, &PATTERN_ACCOUNT)
+            && !has (*clause, &PATTERN_DIED)))
+      return TRUE;
+
+  return FALSE;
 }
 
 /* In "He was unconscious and not breathing", the last words have no tense of their own. Returns

@@ -129,6 +129,9 @@ class SameAsAdded(unittest.TestCase):
                      'She was found unconscious and not breathing in her cot by her father.',
                      'He was unconscious and not breathing, so the criteria are met.',
                      'He was unconscious and not breathing and was taken to hospital.',
+                     'He was found unconscious and not breathing at nursery.',
+                     f'{RECOUNTED} Abuse or neglect is known or suspected, so the criteria are met.',
+                     f'{RECOUNTED} The criteria are met and a rapid review is needed.',
                      f'{RECOUNTED} Abuse is suspected. The panel has been notified.'):
             record = make('incident', [*INCIDENT, ('criteria-met', {'reason': text})])
             self.assertEqual((urgencies(record), urgencies(unread(record))), ([], []), text)
@@ -141,6 +144,8 @@ class SameAsAdded(unittest.TestCase):
                      'The girl was readmitted, unconscious and not breathing.',
                      'He was found unconscious and not breathing yesterday.',
                      'He was found unconscious and not breathing at 3pm.',
+                     'At 3pm he was unconscious and not breathing.', f'{RECOUNTED} That was at 3pm.',
+                     'Ambulance needed, he was unconscious and not breathing.',
                      'He was unconscious and not breathing on readmission.',
                      'He was unconscious and not breathing, and is not breathing now.',
                      'He was unconscious and not breathing, then returned home at immediate risk of serious harm.',
@@ -151,7 +156,9 @@ class SameAsAdded(unittest.TestCase):
 
     def test_a_recounted_condition_may_continue(self):
         for more in ('He remains so.', 'No change since.', 'Nobody can wake him from his bed.',
-                     'Condition unchanged.', 'Ambulance needed.', 'Criteria met - mum doing compressions.'):
+                     'Condition unchanged.', 'Ambulance needed.', 'Criteria met - mum doing compressions.',
+                     *(f'Ambulance was called{join}mum doing compressions.' for join in (', ', ' and ', ' - ', '—')),
+                     'Ambulance was called but not here yet.', 'Nearly died, ambulance needed.'):
             record = make('incident', [*INCIDENT, ('criteria-met', {'reason': f'{RECOUNTED} {more}'})])
             self.assertEqual((urgencies(record), urgencies(unread(record))), (['now'], ['now']), more)
 
