@@ -7,7 +7,9 @@
 
 #include "safeguard-compare-private.h"
 #include "safeguard-duty-step-private.h"
+#include "safeguard-holidays-private.h"
 #include "safeguard-listed-differences-private.h"
+#include "safeguard-phrase-private.h"
 
 #define MAX_KEYS 8
 
@@ -107,7 +109,7 @@ static const Section sections[] = {
      "timescales",
      SAFEGUARD_ASPECT_HOLIDAY,
      TRUE,
-     {{"date", "day"}, {"published", "published"}, {"bank-holiday", "bank-holiday"}}},
+     {{"date", "day"}, {"published", "published"}}},
     {"actors", "governance", SAFEGUARD_ASPECT_AGENCY, FALSE, {{"partner", "partner"}}},
     {"governance.bodies",
      "governance",
@@ -313,6 +315,15 @@ find_values (const Item *item, const char *path)
   return said;
 }
 
+/* An overlay that does not say whether a one-off day is a bank holiday implies it by the name. */
+static const char *
+say_whether_bank_holiday (const SafeguardRule *day)
+{
+  return safeguard_holiday_is_closure (day->node, safeguard_pack_is_overlay (day->pack))
+             ? safeguard_phrase ("is-no")
+             : safeguard_phrase ("is-yes");
+}
+
 static void
 compare_items (const SafeguardComparedRule *rule,
                gconstpointer first,
@@ -329,6 +340,9 @@ compare_items (const SafeguardComparedRule *rule,
 
       safeguard_differences_add_said (out, rule, key->term, was, is, citations);
     }
+  if (g_str_equal (one->section->section, "calendar.one-offs"))
+    safeguard_differences_add_term (out, rule, "bank-holiday", say_whether_bank_holiday (one->rule),
+                                    say_whether_bank_holiday (two->rule), citations);
 }
 
 /* Both policies are compiled, so any errors have been reported. */

@@ -225,6 +225,17 @@ class NationalTimescales(unittest.TestCase):
                 self.assertEqual('holiday-from-overlay' in [finding.code for finding in result.findings],
                                  due != '2026-06-08')
 
+    def test_a_comparison_shows_whether_a_day_is_a_bank_holiday(self):
+        def pack(day):
+            overlay = {'overlays': 'rutland', 'calendar': {'one-offs': {'extra': {'date': '2026-06-03', **day}}}}
+            return {'pack-text': pathlib.Path(self.write(overlay), '0.yaml').read_text(encoding='utf-8')}
+
+        named = {'name': 'Coronation bank holiday'}
+        for other, count in (({'name': 'Coronation'}, 1), ({**named, 'bank-holiday': False}, 1),
+                             ({**named, 'bank-holiday': True}, 0), ({'name': 'Coronation', 'bank-holiday': True}, 0)):
+            answer = safeguard.Door().ask('policy-diff', first=pack(named), second=pack(other))
+            self.assertEqual(len(answer['differences']), count, other)
+
     def test_a_closure_is_still_not_a_working_day(self):
         closed = {'calendar': {'one-offs': {'shut': {'date': '2026-06-03', 'name': 'Offices closed'},
                                             'extra': {'date': '2026-07-03', 'name': 'An extra bank holiday'}}}}
