@@ -377,7 +377,7 @@ may_be_about_now (const char *sentence)
   g_auto (GStrv) clauses = g_strsplit (rest, ",", -1);
 
   for (char **clause = clauses; *clause != NULL; clause++)
-    if (has (*clause, &PATTERN_OCCASION)
+    if (has (*clause, &PATTERN_OCCASION) || has (*clause, &PATTERN_UNFINISHED)
         || ((*clause)[strspn (*clause, " ")] != '\0' && !has (*clause, &PATTERN_ACCOUNT)
             && !has (*clause, &PATTERN_DIED)))
       return TRUE;

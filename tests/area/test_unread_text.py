@@ -146,6 +146,10 @@ class SameAsAdded(unittest.TestCase):
                      'He was found unconscious and not breathing at 3pm.',
                      'At 3pm he was unconscious and not breathing.', f'{RECOUNTED} That was at 3pm.',
                      'Ambulance needed, he was unconscious and not breathing.',
+                     'Ambulance needed as he was unconscious and not breathing.',
+                     *(f'{when} he was unconscious and not breathing.'
+                       for when in ('Around 3pm', 'After discharge', 'During the visit', 'When I left')),
+                     f'{RECOUNTED} He was found 5 mins ago.',
                      'He was unconscious and not breathing on readmission.',
                      'He was unconscious and not breathing, and is not breathing now.',
                      'He was unconscious and not breathing, then returned home at immediate risk of serious harm.',
@@ -157,7 +161,9 @@ class SameAsAdded(unittest.TestCase):
     def test_a_recounted_condition_may_continue(self):
         for more in ('He remains so.', 'No change since.', 'Nobody can wake him from his bed.',
                      'Condition unchanged.', 'Ambulance needed.', 'Criteria met - mum doing compressions.',
-                     *(f'Ambulance was called{join}mum doing compressions.' for join in (', ', ' and ', ' - ', '—')),
+                     *(f'Ambulance was called{join}mum doing compressions.' for join in (', ', ' with ', ' ')),
+                     *(f'Ambulance was called{join}condition unchanged.' for join in (', ', ' and ', ' - ', '—')),
+                     'Mum giving CPR while dad was out.', 'Ambulance was not called.',
                      'Ambulance was called but not here yet.', 'Nearly died, ambulance needed.'):
             record = make('incident', [*INCIDENT, ('criteria-met', {'reason': f'{RECOUNTED} {more}'})])
             self.assertEqual((urgencies(record), urgencies(unread(record))), (['now'], ['now']), more)
