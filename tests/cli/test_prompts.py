@@ -6,6 +6,7 @@ import json
 import os
 import re
 import select
+import signal
 import struct
 import subprocess
 import termios
@@ -76,7 +77,14 @@ class Terminal:
 
     def finish(self, keys):
         """Sends all the keys at once, and returns what is shown until the command exits."""
-        os.write(self.keyboard, encode(keys))
+        self.test.assertIsNone(self.process.poll(), self.shown)
+        # A long write arrives in parts. The command is paused, so that it cannot ask a question between them.
+        self.process.send_signal(signal.SIGSTOP)
+        os.waitid(os.P_PID, self.process.pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)
+        os.set_blocking(self.keyboard, False)
+        self.test.assertEqual(os.write(self.keyboard, encode(keys)), len(encode(keys)))
+        os.set_blocking(self.keyboard, True)
+        self.process.send_signal(signal.SIGCONT)
         return self.read(stops_at_prompt=False)
 
     def answer(self, *pairs):
@@ -188,6 +196,14 @@ class Lines(PromptTest):
         terminal = self.add()
         self.assertIn(NOT_SAVED, terminal.finish('note\r\r' + 'Quiet today. ' * 315 + '\r.\r'))
         self.assertEqual((terminal.process.returncode, self.stored('text'), terminal.take_unread()), (1, [], ''))
+
+    def test_a_script_whose_paragraph_arrives_after_its_question_is_asked_for_the_rest(self):
+        terminal = self.start_note()
+        os.write(terminal.keyboard, encode('Quiet today. ' * 315))
+        terminal.answer(('text', '\r.'))
+        self.assertEqual(terminal.field, 'rest')
+        terminal.finish(END_OF_INPUT)
+        self.assertEqual((terminal.process.returncode, self.stored('text')), (1, []))
 
     def test_the_end_of_input_after_some_text_ends_only_that_answer(self):
         terminal = self.start_note()
