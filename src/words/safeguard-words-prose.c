@@ -358,60 +358,55 @@ has_harm_clause (const char *text, When when, SafeguardProseCheck check)
          || has_sentence (clauses, when, check, SAFEGUARD_PROSE_HARM);
 }
 
-/* A clause with no tense, such as "condition unchanged", may say that a condition continues. One
- * with a time, such as "at 3pm", may describe a new emergency. */
+/* The patterns cannot see question marks, symbols or letters from other alphabets. */
 static gboolean
-may_be_about_now (const char *sentence)
+has_unseen_character (const char *text)
 {
-  static const char *const dashes[] = {" -", "- ", "–", "—"};
-  g_autoptr (GString) marked = g_string_new (sentence);
+  for (const char *at = text; *at != '\0'; at = g_utf8_find_next_char (at, NULL))
+    {
+      gunichar c = g_utf8_get_char_validated (at, -1);
 
-  for (guint i = 0; i < G_N_ELEMENTS (dashes); i++)
-    g_string_replace (marked, dashes[i], ",", 0);
-
-  g_autofree char *plain = normalise (marked->str);
-  g_autofree char *rest = safeguard_pattern_replace (&PATTERN_PAST_CONDITION, plain, "was");
-
-  rest = blank_out (blank_out (rest, &PATTERN_DECISION), &PATTERN_CONJUNCTION);
-
-  g_auto (GStrv) clauses = g_strsplit (rest, ",", -1);
-
-  for (char **clause = clauses; *clause != NULL; clause++)
-    if (has (*clause, &PATTERN_OCCASION) || has (*clause, &PATTERN_UNFINISHED)
-        || ((*clause)[strspn (*clause, " ")] != '\0' && !has (*clause, &PATTERN_ACCOUNT)
-            && !has (*clause, &PATTERN_DIED)))
-      return TRUE;
+      if (c == '?' || g_unichar_type (c) == G_UNICODE_OTHER_SYMBOL
+          || (g_unichar_isalpha (c) && g_unichar_get_script (c) != G_UNICODE_SCRIPT_LATIN))
+        return TRUE;
+    }
 
   return FALSE;
 }
 
+/* Whether every word of @plain belongs to a decision, or links two clauses. Frees @plain. */
+static gboolean
+only_states_decision (char *plain)
+{
+  g_autofree char *rest = blank_out (blank_out (plain, &PATTERN_DECISION), &PATTERN_LINK);
+
+  return rest[strspn (rest, " ,.")] == '\0';
+}
+
 /* In "He was unconscious and not breathing", the last words have no tense of their own. Returns
- * whether such a list is the only reason that @text appears to describe present danger. */
+ * whether @text has one such list, and every other word is in a clause that times.def allows. */
 static gboolean
 only_recounts_condition (const char *text)
 {
-  g_autofree char *plain = blank_out (normalise (text), &PATTERN_DECISION);
-
-  if (has (plain, &PATTERN_PRESENT_TENSE) || has (plain, &PATTERN_CURRENTLY)
-      || has (plain, &PATTERN_JUST_NOW) || has (plain, &PATTERN_RECENTLY)
-      || has (plain, &PATTERN_FRESH_REPORT) || has (plain, &PATTERN_LATER))
+  if (has_unseen_character (text))
     return FALSE;
 
   g_auto (GStrv) sentences = split_sentences (text);
-  g_autoptr (GString) rest = g_string_new (NULL);
-  gboolean has_list = FALSE;
+  g_autoptr (GString) plain = g_string_new (NULL);
+  int start, end;
 
   for (char **sentence = sentences; *sentence != NULL; sentence++)
     {
-      g_autofree char *others = blank_out (normalise (*sentence), &PATTERN_PAST_CONDITION);
+      g_autofree char *words = normalise (*sentence);
 
-      if (may_be_about_now (*sentence))
-        return FALSE;
-      has_list |= says (*sentence, &PATTERN_PAST_CONDITION);
-      g_string_append_printf (rest, "%s.", others);
+      g_string_append_printf (plain, "%s.", words);
     }
 
-  return has_list && read_present (rest->str, TRUE) == SAFEGUARD_PROSE_ROUTINE;
+  g_autoptr (GMatchInfo) list = safeguard_pattern_match (&PATTERN_PAST_CONDITIONS, plain->str);
+
+  return g_match_info_matches (list) && g_match_info_fetch_pos (list, 0, &start, &end)
+         && only_states_decision (g_strndup (plain->str, (gsize)start))
+         && only_states_decision (blank_out (g_strdup (plain->str + end), &PATTERN_AFTERMATH));
 }
 
 SafeguardProse

@@ -132,7 +132,15 @@ class SameAsAdded(unittest.TestCase):
                      'He was found unconscious and not breathing at nursery.',
                      f'{RECOUNTED} Abuse or neglect is known or suspected, so the criteria are met.',
                      f'{RECOUNTED} The criteria are met and a rapid review is needed.',
-                     f'{RECOUNTED} Abuse is suspected. The panel has been notified.'):
+                     f'{RECOUNTED} Abuse is suspected. The panel has been notified.',
+                     f'{RECOUNTED} A rapid review was required.', f'{RECOUNTED} We decided the criteria were met.',
+                     'We notified because he was unconscious and not breathing.',
+                     'Mia was unconscious and not breathing when paramedics arrived. She later died in hospital.',
+                     'A 3-month-old baby was blue and not breathing. He survived, but his injuries were serious.',
+                     'Zoë was cold and not breathing – she was taken to hospital where she died. Abuse suspected.',
+                     'The child was seriously harmed. He was blue and not breathing. This meets the criteria.',
+                     'Child A was floppy and not breathing after being shaken. Her father was arrested.',
+                     f'{RECOUNTED} The injuries were non-accidental, and he was on a child protection plan.'):
             record = make('incident', [*INCIDENT, ('criteria-met', {'reason': text})])
             self.assertEqual((urgencies(record), urgencies(unread(record))), ([], []), text)
 
@@ -151,6 +159,8 @@ class SameAsAdded(unittest.TestCase):
                        for when in ('Around 3pm', 'After discharge', 'During the visit', 'When I left')),
                      f'{RECOUNTED} He was found 5 mins ago.',
                      'He was unconscious and not breathing on readmission.',
+                     f'{RECOUNTED} That was after being discharged.',
+                     'Back from contact he was unconscious and not breathing.',
                      'He was unconscious and not breathing, and is not breathing now.',
                      'He was unconscious and not breathing, then returned home at immediate risk of serious harm.',
                      f'{RECOUNTED} Currently in resus.', f'{RECOUNTED} Paramedics are with him.'):
@@ -158,13 +168,27 @@ class SameAsAdded(unittest.TestCase):
                 record = make('incident', [*INCIDENT, ('criteria-met', {'reason': text, 'at': day})])
                 self.assertEqual((urgencies(record), urgencies(unread(record))), (['now'], ['now']), (text, day))
 
+    def test_a_second_child_or_collapse_is_not_part_of_a_recount(self):
+        for text in ('Child A died. Child B was found blue and not breathing. Ambulance was called.',
+                     'Leo died. Mia was found unconscious and not breathing.',
+                     'He recovered. He was found hanging and not breathing at school.',
+                     f'{RECOUNTED} Mum was arrested and the baby was cold and not moving.',
+                     'The child was seriously harmed. The baby was found blue and not breathing.',
+                     f'{RECOUNTED} He recovered. CPR was started at home.',
+                     f'{RECOUNTED} Mia was seriously injured.'):
+            record = make('incident', [*INCIDENT, ('criteria-met', {'reason': text})])
+            self.assertEqual((urgencies(record), urgencies(unread(record))), (['now'], ['now']), text)
+
     def test_a_recounted_condition_may_continue(self):
         for more in ('He remains so.', 'No change since.', 'Nobody can wake him from his bed.',
                      'Condition unchanged.', 'Ambulance needed.', 'Criteria met - mum doing compressions.',
                      *(f'Ambulance was called{join}mum doing compressions.' for join in (', ', ' with ', ' ')),
                      *(f'Ambulance was called{join}condition unchanged.' for join in (', ', ' and ', ' - ', '—')),
                      'Mum giving CPR while dad was out.', 'Ambulance was not called.',
-                     'Ambulance was called but not here yet.', 'Nearly died, ambulance needed.'):
+                     'Ambulance was called but not here yet.', 'Nearly died, ambulance needed.',
+                     'Condition unchanged while the ambulance was delayed.', 'Nobody was able to get in.',
+                     'The ambulance was cancelled.', 'No pulse when mum was asked.', '他现在没有呼吸',
+                     'Ambulance was called?'):
             record = make('incident', [*INCIDENT, ('criteria-met', {'reason': f'{RECOUNTED} {more}'})])
             self.assertEqual((urgencies(record), urgencies(unread(record))), (['now'], ['now']), more)
 
