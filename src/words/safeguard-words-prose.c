@@ -365,9 +365,9 @@ has_unseen_character (const char *text)
   for (const char *at = text; *at != '\0'; at = g_utf8_find_next_char (at, NULL))
     {
       gunichar c = g_utf8_get_char_validated (at, -1);
+      gboolean is_accented = c >= 0xc0 && c <= 0x24f, is_dash_or_quote = c >= 0x2010 && c <= 0x201f;
 
-      if (c == '?' || g_unichar_type (c) == G_UNICODE_OTHER_SYMBOL
-          || (g_unichar_isalpha (c) && g_unichar_get_script (c) != G_UNICODE_SCRIPT_LATIN))
+      if (c == '?' || (c > 0x7f && !is_accented && !is_dash_or_quote && !g_unichar_isspace (c)))
         return TRUE;
     }
 

@@ -136,7 +136,7 @@ class SameAsAdded(unittest.TestCase):
                      f'{RECOUNTED} A rapid review was required.', f'{RECOUNTED} We decided the criteria were met.',
                      'We notified because he was unconscious and not breathing.',
                      'Mia was unconscious and not breathing when paramedics arrived. She later died in hospital.',
-                     'A 3-month-old baby was blue and not breathing. He survived, but his injuries were serious.',
+                     'A 3-month-old baby was blue and not breathing. His injuries were serious, but he survived.',
                      'Zoë was cold and not breathing – she was taken to hospital where she died. Abuse suspected.',
                      'The child was seriously harmed. He was blue and not breathing. This meets the criteria.',
                      'Child A was floppy and not breathing after being shaken. Her father was arrested.',
@@ -175,6 +175,7 @@ class SameAsAdded(unittest.TestCase):
                      f'{RECOUNTED} Mum was arrested and the baby was cold and not moving.',
                      'The child was seriously harmed. The baby was found blue and not breathing.',
                      f'{RECOUNTED} He recovered. CPR was started at home.',
+                     f'{RECOUNTED} He recovered. He was rushed to hospital.',
                      f'{RECOUNTED} Mia was seriously injured.'):
             record = make('incident', [*INCIDENT, ('criteria-met', {'reason': text})])
             self.assertEqual((urgencies(record), urgencies(unread(record))), (['now'], ['now']), text)
@@ -188,7 +189,7 @@ class SameAsAdded(unittest.TestCase):
                      'Ambulance was called but not here yet.', 'Nearly died, ambulance needed.',
                      'Condition unchanged while the ambulance was delayed.', 'Nobody was able to get in.',
                      'The ambulance was cancelled.', 'No pulse when mum was asked.', '他现在没有呼吸',
-                     'Ambulance was called?'):
+                     'Ambulance was called?', '９９９'):
             record = make('incident', [*INCIDENT, ('criteria-met', {'reason': f'{RECOUNTED} {more}'})])
             self.assertEqual((urgencies(record), urgencies(unread(record))), (['now'], ['now']), more)
 
