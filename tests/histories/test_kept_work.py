@@ -146,6 +146,12 @@ class Decisions(HistoryTest):
         self.expect('closed', f'{later} {APPROVED}', OLD)
         self.expect('closed', SEEN, f'facts domestic-abuse id=c; wait 7; no-further-action covers=c {APPROVED}')
 
+    def test_a_referrer_can_challenge_it_when_the_keeper_is_not_known(self):
+        accepted = 'facts significant-welfare-concern reporter=nurse; referral-received; referral-decided; wait 7'
+        refused = 'facts forced-marriage id=c reporter=nurse; no-further-action covers=c'
+        self.expect('open assessment challenge-decision', accepted, refused)
+        self.expect('open assessment -challenge-decision', SEEN, 'wait 7', refused)
+
     def test_it_ends_no_task_of_another_report(self):
         before = play(f'{COUNCIL} sibling-harmed person-posing-a-risk; referral-received; referral-decided; wait 7')
         after = before.then(f'facts domestic-abuse id=c; no-further-action covers=c {APPROVED}')
