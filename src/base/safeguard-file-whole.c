@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Reads files through descriptors. O_CLOEXEC needs more than C11. */
+/* Reads files through descriptors. O_CLOEXEC needs more than standard C. */
 #define _GNU_SOURCE
 #include "safeguard-file-whole-private.h"
 

@@ -26,6 +26,7 @@ MYPY = ['mypy', '--disallow-untyped-defs', '--disallow-incomplete-defs', '--igno
         '--no-namespace-packages', '--cache-dir=/dev/null']
 ESLINT = ['eslint', '--no-eslintrc', f'--config={HERE / "eslint.json"}', '--format=unix']
 # Leaks are for valgrind and the sanitizers: cppcheck does not know who owns what an array takes.
+# Debian 12's cppcheck knows no standard after C11.
 CPPCHECK = ['cppcheck', '--quiet', '--std=c11', '--language=c', '--enable=warning,performance,portability',
             '--library=gtk', '--inline-suppr', '--template=gcc', '--error-exitcode=1', '-j2',
             '--suppress=memleak', '--suppress=leakNoVarFunctionCall', '--suppress=allocaCalled',
