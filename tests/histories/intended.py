@@ -53,6 +53,13 @@ def a_continuing_assessment_has_no_closure_to_review(loss):
 
 
 @intended
+def a_backdated_assessment_undoes_the_closure(loss):
+    """The assessment began before one report was refused, so it stays open. A manager reviews its delay instead."""
+    return (loss.what == 'manager-review' and loss.event == 'assessment-started' and is_lost_with_the_closure(loss)
+            and bool(list_named_refusals(loss.case)) and 'manager-review/delay' in loss.case.view.steps)
+
+
+@intended
 def a_continuing_assessment_asks_to_see_the_child(loss):
     """Refusing a later report leaves the assessment open, with its own task to see the child."""
     return (loss.what in ('early-help-visit', 'decide-response', 'see-child') and is_lost_with_the_closure(loss)
