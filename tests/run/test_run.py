@@ -59,7 +59,7 @@ SCRIPTS = {
 }
 STAND_INS = {
     'id': 'echo 0',
-    'cc': 'echo 12',
+    'cc': 'echo __clang_major__ 16',
     'git': 'exit 1',
     'npm': 'mkdir -p "$3/node_modules" && touch "$3/node_modules/other.c"',
     'chromium': '',
@@ -103,7 +103,8 @@ class RunTest(unittest.TestCase):
         lines = (ROOT / '.ci/packages.txt').read_text().splitlines()
         write(self.clone, {'.ci/packages.txt': ''.join(line.partition(' ')[0] + '\n' for line in lines)})
         self.environment = {**os.environ, 'PATH': f'{top / "bin"}:{os.environ["PATH"]}',
-                            'INSTALLED': str(self.installed), 'SAFEGUARD_OPTIMISE': '', 'SAFEGUARD_REQUIRE_TOOLS': ''}
+                            'INSTALLED': str(self.installed), 'SAFEGUARD_OPTIMISE': '', 'SAFEGUARD_REQUIRE_TOOLS': '',
+                            'CC': ''}
 
     def call(self, command, status=0):
         done = subprocess.run(command.split(), cwd=self.clone, env=self.environment, stdin=subprocess.DEVNULL,
@@ -146,6 +147,22 @@ class RunTest(unittest.TestCase):
 
     def test_shell_in_a_fresh_clone(self):
         self.assertNotIn('No such file', self.call('./run shell test -x build/src/cli/safeguard'))
+
+    def test_shell_changes_only_which_python_is_found(self):
+        self.assertIn(str(self.clone.with_name('bin') / 'node'), self.call('./run shell which node'))
+        python = self.call('./run shell which python3').split()[-2:]
+        self.assertEqual(python[-1], 'clone/build/shell-bin/python3')
+        self.assertEqual(os.readlink(self.built('shell-bin/python3')), '/usr/bin/python3')
+
+    def test_an_old_compiler_is_rejected_before_anything_is_installed(self):
+        for script, found in (('echo __clang_major__ 12', 'GCC 12'), ('echo __clang_major__ 15', 'GCC 15'),
+                              ('echo 21 4', 'Clang 21'), ('exit 127', 'no compiler')):
+            write(self.clone.with_name('bin'), {'cc': script}, script=True)
+            for verb in ('demo', 'test', 'shell', 'wheel'):
+                self.assertIn(f'found {found}.', self.call(f'./run {verb}', status=1))
+        self.assertEqual(list(self.installed.iterdir()), [])
+        write(self.clone.with_name('bin'), {'clang-22': 'echo 22 4'}, script=True)
+        self.call('env CC=clang-22 ./run demo')
 
     def test_nothing_is_built_or_set_up_twice(self):
         self.call('./run install-packages page')
