@@ -23,8 +23,7 @@ endforeach
 
 src_inc = include_directories(room_folders)
 
-# What the oldest supported GLib lacks, under GLib's names: before every source of the library.
-library_args = ['-DSAFEGUARD_COMPILATION', '-include', 'safeguard-glib-private.h']
+library_args = ['-DSAFEGUARD_COMPILATION']
 
 # The test has none of the map's symbols, which some linkers reject unless they are told not to.
 version_script_args = ['-Wl,--version-script=' + meson.current_source_dir() / 'libsafeguard.map']

@@ -37,7 +37,7 @@ function findMissing() {
     {name: 'Meson', debian: 'meson', found: succeeds('meson --version')},
     {name: 'Ninja', debian: 'ninja-build', found: succeeds(`${process.env.NINJA || 'ninja'} --version`)},
     {name: 'pkg-config', debian: 'pkg-config', found: succeeds(`${PKG_CONFIG} --version`)},
-    {name: 'the headers of GLib 2.68 or later', debian: 'libglib2.0-dev', found: hasLibrary('gio-2.0 >= 2.68')},
+    {name: 'the headers of GLib 2.74 or later', debian: 'libglib2.0-dev', found: hasLibrary('gio-2.0 >= 2.74')},
     {name: 'the headers of libyaml 0.2.5 or later', debian: 'libyaml-dev', found: hasLibrary('yaml-0.1 >= 0.2.5')},
     {name: 'the headers of OpenSSL 3', debian: 'libssl-dev', found: hasLibrary('libcrypto >= 3.0')},
     {name: 'the headers of libzip 1.7 or later', debian: 'libzip-dev', found: hasLibrary('libzip >= 1.7')},

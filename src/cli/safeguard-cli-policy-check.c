@@ -5,7 +5,6 @@
 #include "safeguard-cli-hints-private.h"
 #include "safeguard-cli-system-private.h"
 #include "safeguard-compare-private.h"
-#include "safeguard-glib-private.h"
 #include "safeguard-request-private.h"
 #include "safeguard-text-private.h"
 

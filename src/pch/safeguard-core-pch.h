@@ -3,5 +3,4 @@
 #include <gio/gio.h>
 #include <safeguard/safeguard.h>
 
-#include "safeguard-glib-private.h"
 #include "safeguard-policy-private.h"

@@ -4,7 +4,6 @@
 #include "clock-fixture.h"
 
 #include "safeguard-diary-private.h"
-#include "safeguard-glib-private.h"
 #include "safeguard-ruling-private.h"
 
 /* A ruling of no room, whose clocks are whatever a test gives it. */

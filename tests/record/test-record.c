@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include <safeguard/safeguard.h>
 
-#include "safeguard-glib-private.h"
 #include "safeguard-record-private.h"
 
 /* A record that knows one event, as a room's own does. */
