@@ -66,7 +66,6 @@ safeguard_reader = static_library('safeguard-reader', reader_sources + reader_ge
   gnu_symbol_visibility: visibility,
   pic: get_option('b_staticpic'),
 )
-image_sources = []
 image_objects = []
 image_args = []
 if get_option('pack_images') != ''
@@ -85,17 +84,16 @@ elif meson.can_run_host_binaries()
   )
 endif
 if is_variable('pack_images')
-  image_sources = gnome.compile_resources('safeguard-images', images_xml,
-    c_name: 'safeguard_images',
-    source_dir: meson.current_build_dir(),
-    dependencies: pack_images,
-    extra_args: ['--internal'],
+  image_source = custom_target('embedded-images',
+    input: pack_images,
+    output: 'safeguard-images.c',
+    command: [python, files('pack/embed_images.py'), '@INPUT@', '@OUTPUT@'],
   )
-  # Compiled apart, because a precompiled header depends on every generated header of its target.
-  # A change to the reader would otherwise rebuild the whole library.
-  image_objects = static_library('safeguard-images', image_sources,
+  image_objects = static_library('safeguard-images', image_source,
+    include_directories: [root_inc, src_inc],
+    c_args: library_args,
     dependencies: public_deps,
-    gnu_symbol_visibility: 'hidden',
+    gnu_symbol_visibility: visibility,
     pic: get_option('b_staticpic'),
   ).extract_all_objects(recursive: false)
   image_args = ['-DSAFEGUARD_PACK_IMAGES']

@@ -2,26 +2,14 @@
 /* Finds the bundled packs and lists that the build has already parsed, which are called images. */
 #include "safeguard-bundled-images-private.h"
 
-#ifdef SAFEGUARD_PACK_IMAGES
-#include <gio/gio.h>
-
-/* Declared here, so that the library does not depend on the generated safeguard-images.h. */
-G_GNUC_INTERNAL GResource *safeguard_images_get_resource (void);
-#endif
-
-#define IMAGES "/org/safeguard/images/packs.images"
-
 static GHashTable *
 open_images (void)
 {
   GHashTable *images
       = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify)g_variant_unref);
 #ifdef SAFEGUARD_PACK_IMAGES
-  g_autoptr (GBytes) bytes = g_resource_lookup_data (safeguard_images_get_resource (), IMAGES,
-                                                     G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
-
-  g_autoptr (GVariant) all
-      = g_variant_ref_sink (g_variant_new_from_bytes (G_VARIANT_TYPE_VARDICT, bytes, TRUE));
+  g_autoptr (GVariant) all = g_variant_ref_sink (g_variant_new_from_data (
+      G_VARIANT_TYPE_VARDICT, safeguard_images_data, safeguard_images_size, TRUE, NULL, NULL));
 
   for (gsize i = 0, n = g_variant_n_children (all); i < n; i++)
     {

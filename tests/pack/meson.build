@@ -6,7 +6,7 @@ foreach name : ['digest', 'document', 'editions', 'json']
 endforeach
 if meson.can_run_host_binaries()
   test('pack-document-image',
-    executable('test-document-image', 'test-document-image.c', pack_resources[1], image_sources[1],
+    executable('test-document-image', 'test-document-image.c', pack_resources[1],
       # The resources are hidden in any shared library.
       dependencies: static_internal_dep),
     suite: ['unit', 'pack'], protocol: 'tap')

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include <string.h>
 
+#include "safeguard-bundled-images-private.h"
 #include "safeguard-digest-private.h"
 #include "safeguard-document-image-private.h"
 #include "safeguard-document-lazy-private.h"
 #include "safeguard-document-private.h"
-#include "safeguard-images.h"
 #include "safeguard-packs.h"
 
 #define DIGEST "sha256:0"
@@ -180,11 +180,8 @@ test_lazy (void)
 static void
 test_bundled (void)
 {
-  g_autoptr (GBytes) bytes = g_resource_lookup_data (safeguard_images_get_resource (),
-                                                     "/org/safeguard/images/packs.images",
-                                                     G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
-  g_autoptr (GVariant) images
-      = g_variant_ref_sink (g_variant_new_from_bytes (G_VARIANT_TYPE_VARDICT, bytes, FALSE));
+  g_autoptr (GVariant) images = g_variant_ref_sink (g_variant_new_from_data (
+      G_VARIANT_TYPE_VARDICT, safeguard_images_data, safeguard_images_size, FALSE, NULL, NULL));
   g_auto (GStrv) names = g_resource_enumerate_children (
       safeguard_packs_get_resource (), "/org/safeguard/packs", G_RESOURCE_LOOKUP_FLAGS_NONE, NULL);
 

@@ -20,12 +20,23 @@ g_resource_lookup_data (GResource *resource,
   gsize length;
   Lookup usual;
 
-  /* Without the packs that the build parsed, the library reads their text. */
-  if (g_str_equal (name, "packs.images"))
-    return g_bytes_new (NULL, 0);
   if (g_file_get_contents (changed, &text, &length, NULL))
     return g_bytes_new_take (text, length);
   *(void **)&usual = dlsym (RTLD_NEXT, "g_resource_lookup_data");
 
   return usual (resource, path, flags, error);
+}
+
+/* Only the images are opened in this way. Without them, the library reads each pack's text. */
+GVariant *
+g_variant_new_from_data (const GVariantType *type,
+                         gconstpointer data,
+                         gsize size,
+                         gboolean trusted,
+                         GDestroyNotify notify,
+                         gpointer user_data)
+{
+  g_assert (g_variant_type_equal (type, G_VARIANT_TYPE_VARDICT));
+
+  return g_variant_new_array (g_variant_type_element (type), NULL, 0);
 }

@@ -1,7 +1,0 @@
-<?xml version="1.0" encoding="UTF-8"?>
-<!-- SPDX-License-Identifier: LGPL-2.1-or-later -->
-<gresources>
-  <gresource prefix="/org/safeguard/images">
-    <file>packs.images</file>
-  </gresource>
-</gresources>
