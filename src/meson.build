@@ -69,7 +69,7 @@ safeguard_reader = static_library('safeguard-reader', reader_sources + reader_ge
 image_objects = []
 image_args = []
 if get_option('pack_images') != ''
-  pack_images = configure_file(input: get_option('pack_images'), output: 'packs.images', copy: true)
+  pack_images = fs.copyfile(get_option('pack_images'), 'packs.images')
 elif meson.can_run_host_binaries()
   compile_packs = executable('compile-packs', compile_packs_source,
     link_with: safeguard_reader,

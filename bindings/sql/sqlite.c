@@ -6,6 +6,7 @@
 
 #include <string.h>
 
+SQLITE_EXTENSION_INIT3
 SQLITE_EXTENSION_INIT1
 
 /* The functions use only their arguments and the packs that come with the library. They read no

@@ -170,7 +170,7 @@ enter (SafeguardAreaRecord *record,
             : g_object_ref (SAFEGUARD_RULING (result));
   g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (answer);
 
-  g_print ("  %02d/%02d  %-23s%s\n", g_date_get_day (then), g_date_get_month (then), entry->label,
+  g_print ("  %02d/%02u  %-23s%s\n", g_date_get_day (then), g_date_get_month (then), entry->label,
            safeguard_summary_get_short (summary));
   if (entry == &concern[0])
     show_level (safeguard_result_get_concern (result));

@@ -84,9 +84,9 @@ outline_answer (Answer *self)
       g_autoptr (SafeguardVoteRuling) vote = g_list_model_get_item (votes, i);
 
       g_ptr_array_add (lines,
-                       g_strdup_printf ("vote %d", safeguard_vote_ruling_get_outcome (vote)));
+                       g_strdup_printf ("vote %u", safeguard_vote_ruling_get_outcome (vote)));
     }
-  g_ptr_array_add (lines, g_strdup_printf ("status %d", plan->status));
+  g_ptr_array_add (lines, g_strdup_printf ("status %u", plan->status));
   if (dispute != NULL)
     g_ptr_array_add (
         lines,

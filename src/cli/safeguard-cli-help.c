@@ -3,14 +3,6 @@
 
 #include "safeguard-cli-system-private.h"
 
-#define HEADING(text)
-#define SUBJECT(title, names, guide)
-#define COMMAND(name) extern const SafeguardCliVerb safeguard_cli_##name;
-#include "safeguard-cli-commands.def"
-#undef COMMAND
-#undef SUBJECT
-#undef HEADING
-
 /* A command, or the heading above some commands. Only a subject has @names and @guide. */
 typedef struct
 {

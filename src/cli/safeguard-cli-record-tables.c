@@ -11,8 +11,6 @@
 
 #define CHECKLIST "checklist"
 
-extern const SafeguardCliVerb safeguard_cli_show;
-
 static struct
 {
   gboolean checklist, tables, csv;

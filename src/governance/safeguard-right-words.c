@@ -174,7 +174,8 @@ char **
 safeguard_right_words (gboolean of_acts)
 {
   const char *const *lines = of_acts ? acts : matters;
-  gsize n = of_acts ? G_N_ELEMENTS (acts) : G_N_ELEMENTS (matters);
+  const gsize sizes[] = {G_N_ELEMENTS (matters), G_N_ELEMENTS (acts)};
+  gsize n = sizes[of_acts != FALSE];
   g_autoptr (GStrvBuilder) words = g_strv_builder_new ();
 
   for (gsize i = 0; i < n; i++)

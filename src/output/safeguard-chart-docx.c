@@ -184,7 +184,7 @@ safeguard_chart_to_drawingml (const SafeguardChart *self)
 static void
 add_text_cell (GString *xml, guint column, guint row, const char *text)
 {
-  g_string_append_printf (xml, "<c r='%c%u' t='inlineStr'><is>", 'A' + column, row);
+  g_string_append_printf (xml, "<c r='%c%u' t='inlineStr'><is>", (int)('A' + column), row);
   safeguard_markup_add_element (xml, "t", text);
   g_string_append (xml, "</is></c>");
 }
@@ -205,7 +205,7 @@ safeguard_chart_to_worksheet (const SafeguardChart *self)
       for (guint s = 0; s < self->n_series; s++)
         if (isfinite (self->series[s].values[i]))
           {
-            g_string_append_printf (xml, "<c r='%c%u'><v>", 'B' + s, i + 2);
+            g_string_append_printf (xml, "<c r='%c%u'><v>", (int)('B' + s), i + 2);
             add_value (xml, self, self->series[s].values[i]);
             g_string_append (xml, "</v></c>");
           }

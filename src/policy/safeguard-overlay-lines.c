@@ -27,7 +27,7 @@ append_text (GString *out, const char *text, gboolean is_quoted)
   g_string_append_c (out, '"');
   for (const char *at = text; *at != '\0'; at++)
     if (g_ascii_iscntrl (*at))
-      g_string_append_printf (out, "\\x%02x", *at);
+      g_string_append_printf (out, "\\x%02x", (guchar)*at);
     else
       g_string_append_printf (out, *at == '"' || *at == '\\' ? "\\%c" : "%c", *at);
   g_string_append_c (out, '"');

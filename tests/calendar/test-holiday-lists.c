@@ -62,7 +62,7 @@ assert_kinds (SafeguardCalendar *calendar, const char *days, SafeguardDayKind ki
 
   for (guint i = 0; each[i] != NULL && *each[i] != '\0'; i++)
     if (safeguard_calendar_kind_of (calendar, day (each[i])) != kind)
-      g_error ("%s is of kind %d", each[i], safeguard_calendar_kind_of (calendar, day (each[i])));
+      g_error ("%s is of kind %u", each[i], safeguard_calendar_kind_of (calendar, day (each[i])));
 }
 
 static void

@@ -120,7 +120,7 @@ check_answer (SafeguardGovernance *governance,
   SafeguardAnswer may = ask_may (governance, body, act, matter);
 
   if (may != expected)
-    g_error ("%s: may %s %s %s? %d, where %d is said", right->id, body, act, matter, may, expected);
+    g_error ("%s: may %s %s %s? %u, where %u is said", right->id, body, act, matter, may, expected);
 }
 
 static void

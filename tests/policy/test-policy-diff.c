@@ -470,7 +470,7 @@ answer_of (SafeguardLevelRuling *ruling)
   const char *statute = safeguard_level_ruling_get_statute (ruling);
   const char *assessment = safeguard_level_ruling_get_assessment (ruling);
 
-  return g_strdup_printf ("%d %d %s %s", safeguard_level_ruling_get_outcome (ruling),
+  return g_strdup_printf ("%u %d %s %s", safeguard_level_ruling_get_outcome (ruling),
                           level != NULL ? safeguard_level_get_number (level) : 0,
                           statute != NULL ? statute : "-", assessment != NULL ? assessment : "-");
 }

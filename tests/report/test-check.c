@@ -82,7 +82,7 @@ check (const char *written)
     {
       SafeguardCellPlace at = g_array_index (faults, SafeguardYearRemark, i).at;
 
-      g_string_append_printf (found, "%s%c%u", i > 0 ? " " : "", '@' + at.column, at.row);
+      g_string_append_printf (found, "%s%c%u", i > 0 ? " " : "", (int)('@' + at.column), at.row);
     }
 
   return g_string_free (found, FALSE);

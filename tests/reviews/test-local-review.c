@@ -99,7 +99,7 @@ append_date (GString *text, GDate *date)
 {
   if (date == NULL)
     return;
-  g_string_append_printf (text, " %d-%02d-%02d", g_date_get_year (date), g_date_get_month (date),
+  g_string_append_printf (text, " %d-%02u-%02d", g_date_get_year (date), g_date_get_month (date),
                           g_date_get_day (date));
   g_date_free (date);
 }

@@ -99,7 +99,7 @@ first_due (SafeguardSummary *summary)
       g_autoptr (GDate) day = safeguard_summary_step_get_due_day (step);
 
       if (day != NULL)
-        return g_strdup_printf ("%04d-%02d-%02d", g_date_get_year (day), g_date_get_month (day),
+        return g_strdup_printf ("%04d-%02u-%02d", g_date_get_year (day), g_date_get_month (day),
                                 g_date_get_day (day));
     }
 

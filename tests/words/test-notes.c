@@ -469,7 +469,7 @@ test_kept_back (void)
       SafeguardLeadsTo leads_to = lead (kept_back[i].text);
 
       if (leads_to < kept_back[i].least || leads_to > kept_back[i].most)
-        g_test_message ("%d, not %d to %d: %s", leads_to, kept_back[i].least, kept_back[i].most,
+        g_test_message ("%u, not %u to %u: %s", leads_to, kept_back[i].least, kept_back[i].most,
                         kept_back[i].text);
       too_little += leads_to < kept_back[i].least;
       too_much += leads_to > kept_back[i].most;
