@@ -17,7 +17,6 @@ import check_gir
 import check_limits
 import check_linters
 import check_links
-import check_manual_length
 import check_symbols
 import check_texts
 import check_releases
@@ -305,15 +304,6 @@ class Links(unittest.TestCase):
             (root / 'doc' / 'hacking').mkdir()
             (root / 'doc' / 'b.md').rename(root / 'doc' / 'hacking' / 'b.md')
             self.assertEqual(list(check_links.about_lists(root)), ['doc/README.md: hacking/b.md is not listed'])
-
-    def test_the_length_counts_hand_written_pages_for_users(self):
-        pages = {'NEWS.md': 'one', 'doc/a.md': 'two three', 'doc/reference/b.md': 'four five\nsix',
-                 'doc/reference/c.md': f'made {check_manual_length.GENERATED}', 'doc/hacking/d.md': 'for maintainers'}
-        with tempfile.TemporaryDirectory() as folder:
-            for name, text in pages.items():
-                pathlib.Path(folder, name).parent.mkdir(exist_ok=True)
-                pathlib.Path(folder, name).write_text(text)
-            self.assertEqual(check_manual_length.count_words(pathlib.Path(folder)), 6)
 
 
 class Texts(unittest.TestCase):
