@@ -43,7 +43,7 @@ extern "C++"
 #include <initializer_list>
 }
 #define SAFEGUARD_FIELDS(...)                                                                      \
-  ([] (std::initializer_list<const char *> safeguard_pairs) {                                      \
-    return safeguard_fields_new (safeguard_pairs.begin (), safeguard_pairs.size ());               \
-  }({__VA_ARGS__}))
+  ([] (std::initializer_list<const char *> safeguard_pairs)                                        \
+     { return safeguard_fields_new (safeguard_pairs.begin (), safeguard_pairs.size ()); }(         \
+         {__VA_ARGS__}))
 #endif

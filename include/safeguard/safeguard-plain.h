@@ -20,9 +20,9 @@ extern "C"
 #endif
 
 #if defined(_WIN32) && !defined(SAFEGUARD_COMPILATION)
-#define SAFEGUARD_PLAIN __declspec(dllimport)
+#define SAFEGUARD_PLAIN __declspec (dllimport)
 #elif defined(_WIN32)
-#define SAFEGUARD_PLAIN __declspec(dllexport)
+#define SAFEGUARD_PLAIN __declspec (dllexport)
 #else
 #define SAFEGUARD_PLAIN __attribute__ ((visibility ("default")))
 #endif

@@ -26,8 +26,7 @@ safeguard_transfer_describe (void)
   safeguard_fields_add (fields, "from", "Previous council", SAFEGUARD_FIELD_ANY);
   safeguard_fields_add (fields, "to", "New council", SAFEGUARD_FIELD_ANY);
   safeguard_fields_add (fields, OVERLAYS, "Previous council's overlays", SAFEGUARD_FIELD_TEXTS)
-      ->is_hidden
-      = TRUE;
+      ->is_hidden = TRUE;
   safeguard_fields_add (fields, "reason", "Reason", SAFEGUARD_FIELD_TEXT);
 
   return fields;

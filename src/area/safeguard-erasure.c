@@ -740,10 +740,11 @@ safeguard_erasure_apply_to_copy (SafeguardAreaRecord *record, SafeguardAreaRecor
       = safeguard_area_record_new (copy->area, copy->kind, copy->id);
 
   for (guint i = 0; i < own->len; i++)
-    safeguard_record_store (SAFEGUARD_RECORD (erased),
-                            g_hash_table_contains (rewritten, own->pdata[i]) ? g_hash_table_lookup (
-                                matches, safeguard_event_get_id (own->pdata[i]))
-                                                                             : own->pdata[i]);
+    safeguard_record_store (
+        SAFEGUARD_RECORD (erased),
+        g_hash_table_contains (rewritten, own->pdata[i])
+            ? g_hash_table_lookup (matches, safeguard_event_get_id (own->pdata[i]))
+            : own->pdata[i]);
   take_events (copy, erased);
 
   return TRUE;

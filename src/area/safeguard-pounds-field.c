@@ -78,8 +78,8 @@ safeguard_field_store_pounds (const SafeguardField *field,
     return failure->code == SAFEGUARD_ERROR_OUT_OF_RANGE
                ? reject_range (field, pence < 0, error)
                : safeguard_field_error_with_remedy (
-                   error, failure->code, SAFEGUARD_FIELD_NAME_POUNDS, SAFEGUARD_POUNDS_REMEDY, "%s",
-                   safeguard_issue_get_message (safeguard_error_peek_issue (failure)));
+                     error, failure->code, SAFEGUARD_FIELD_NAME_POUNDS, SAFEGUARD_POUNDS_REMEDY,
+                     "%s", safeguard_issue_get_message (safeguard_error_peek_issue (failure)));
   if (pence < field->min || pence > field->max)
     return reject_range (field, pence < field->min, error);
   safeguard_json_put_integer (json, pence);

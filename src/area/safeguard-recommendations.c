@@ -95,8 +95,7 @@ describe_response (SafeguardFieldType type)
   safeguard_fields_add (fields, REFERENCE, "Which recommendation?", type)->is_required = TRUE;
   safeguard_fields_add_text (fields, "response", "What is the response?")->is_required = TRUE;
   safeguard_fields_add_text (fields, SAFEGUARD_FIELD_LINKED_ACTION, "Action in another record")
-      ->is_hidden
-      = TRUE;
+      ->is_hidden = TRUE;
   safeguard_fields_add_text (fields, "what", "What was agreed")->is_hidden = TRUE;
   safeguard_fields_add_text (fields, "evidence", "Evidence")->is_hidden = TRUE;
   safeguard_fields_add (fields, "completed-on", "Completed on", SAFEGUARD_FIELD_DATE)->is_hidden

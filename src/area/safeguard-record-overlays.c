@@ -51,7 +51,7 @@ safeguard_record_overlays_add (SafeguardAreaRecord *record, SafeguardPolicy *pol
   g_autoptr (SafeguardPolicy) used
       = policy != NULL ? g_object_ref (policy)
                        : safeguard_area_get_policy (
-                           record->area, safeguard_area_get_now (record->area).day, NULL);
+                             record->area, safeguard_area_get_now (record->area).day, NULL);
   const SafeguardLayers *layers = used != NULL ? safeguard_policy_peek_layers (used) : NULL;
 
   for (guint i = 0; layers != NULL && i < safeguard_layers_get_n_packs (layers); i++)

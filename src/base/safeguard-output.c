@@ -157,7 +157,7 @@ safeguard_path_is_same_file (const char *one, const char *other)
 
   if (has_one != has_other)
     return FALSE;
-    /* Windows gives no usable inode numbers. */
+  /* Windows gives no usable inode numbers. */
 #ifndef G_OS_WIN32
   if (has_one)
     return a.st_ino == b.st_ino && a.st_dev == b.st_dev;

@@ -93,16 +93,17 @@ print_unknown (JsonObject *result, SafeguardPage *page)
       const char *id = safeguard_json_text (unknown, "id");
       gboolean conference = strcmp (id, "initial-conference") == 0;
       g_autofree char *text
-          = strcmp (id, "transfer-in-conference") == 0 ? g_strdup_printf (
-                "%s: due by %s if the child moved here with a child protection plan",
-                safeguard_json_text (unknown, "name"), due)
+          = strcmp (id, "transfer-in-conference") == 0
+                ? g_strdup_printf (
+                      "%s: due by %s if the child moved here with a child protection plan",
+                      safeguard_json_text (unknown, "name"), due)
             : conference
                 ? g_strdup_printf ("%s: if the enquiry found that the child is at risk, a "
                                    "conference was due by %s. If it has not been held, hold it now",
                                    safeguard_json_text (unknown, "name"), due)
                 : g_strdup_printf (
-                    "%s, due by %s: not recorded. If it has not been done, do it now",
-                    safeguard_json_text (unknown, "name"), due);
+                      "%s, due by %s: not recorded. If it has not been done, do it now",
+                      safeguard_json_text (unknown, "name"), due);
 
       safeguard_page_field (page, "not known", text);
     }

@@ -28,9 +28,10 @@ draw (gint64 now)
 {
   int seconds = (int)((now - state.start_time) / G_TIME_SPAN_SECOND);
   /* Work often goes on after the last byte is read, so 100% would mislead. */
-  g_autofree char *line = state.done < state.total ? g_strdup_printf (
-                              "Working: %d s, %d%%", seconds, (int)(state.done * 100 / state.total))
-                                                   : g_strdup_printf ("Working: %d s", seconds);
+  g_autofree char *line = state.done < state.total
+                              ? g_strdup_printf ("Working: %d s, %d%%", seconds,
+                                                 (int)(state.done * 100 / state.total))
+                              : g_strdup_printf ("Working: %d s", seconds);
 
   state.width = fprintf (stderr, "\r%-*s", state.width, line) - 1;
   fflush (stderr);

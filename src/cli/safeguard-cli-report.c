@@ -49,9 +49,10 @@ name_group (SafeguardTable *contents, guint row)
   const char *asked_by = safeguard_cli_get_cell (contents, row, "asked_by");
   gboolean is_required = g_strcmp0 (safeguard_cli_get_cell (contents, row, "force"), "must") == 0;
 
-  return asked_by != NULL ? g_strdup_printf (
-             "Missing, and %s by %s:", is_required ? "required" : "expected", asked_by)
-                          : g_strdup (OTHER_SECTIONS);
+  return asked_by != NULL
+             ? g_strdup_printf ("Missing, and %s by %s:", is_required ? "required" : "expected",
+                                asked_by)
+             : g_strdup (OTHER_SECTIONS);
 }
 
 static void

@@ -33,9 +33,11 @@ safeguard_cli_year_print_check (SafeguardPage *page, SafeguardTable *check)
     {
       const char *kind = safeguard_cli_get_cell (check, row, "kind");
       g_autofree char *title
-          = kind != NULL ? g_strdup_printf (
-                "%s (%s)", safeguard_or_dash (safeguard_cli_get_cell (check, row, "sheet")), kind)
-                         : g_strdup ("Left out");
+          = kind != NULL
+                ? g_strdup_printf ("%s (%s)",
+                                   safeguard_or_dash (safeguard_cli_get_cell (check, row, "sheet")),
+                                   kind)
+                : g_strdup ("Left out");
       g_autofree char *label
           = g_strdup_printf ("  %-10s ", safeguard_cli_get_cell (check, row, "certainty"));
       g_autofree char *text

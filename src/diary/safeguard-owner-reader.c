@@ -263,9 +263,10 @@ add_guesses (const Reading *self)
 
       g_ptr_array_add (owners->parts, safeguard_organisation_resolve (actors, *part));
       g_string_append_len (text, rest, start - rest);
-      g_string_append (text, means_own_council (self, *part) ? safeguard_actors_name_member (
-                                 actors, safeguard_actors_get_own_council (actors))
-                                                             : *part);
+      g_string_append (text, means_own_council (self, *part)
+                                 ? safeguard_actors_name_member (
+                                       actors, safeguard_actors_get_own_council (actors))
+                                 : *part);
       rest = start + strlen (*part);
     }
   for (guint i = 0; i < 2; i++)

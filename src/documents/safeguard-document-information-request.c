@@ -170,9 +170,10 @@ compose (SafeguardComposer *self)
       = review != NULL && self->to != NULL
             ? safeguard_returns_find (review->returns, review->procedure, self->to)
             : NULL;
-  const SafeguardItemParts *item = agency != NULL ? safeguard_incident_get_item_for (
-                                       self, SAFEGUARD_EVENT_INFORMATION_RECEIVED, agency->said)
-                                                  : NULL;
+  const SafeguardItemParts *item
+      = agency != NULL ? safeguard_incident_get_item_for (
+                             self, SAFEGUARD_EVENT_INFORMATION_RECEIVED, agency->said)
+                       : NULL;
   /* A policy with no rapid review has no items for returns. */
   const char *due = safeguard_composer_date (self, item != NULL     ? item->due
                                                    : agency != NULL ? agency->due

@@ -370,6 +370,6 @@ safeguard_area_record_document (SafeguardAreaRecord *self,
   g_autoptr (SafeguardResult) result = safeguard_area_record_evaluate (self, at, NULL, error);
 
   return result != NULL ? safeguard_documents_make (
-             result, &(SafeguardDocumentChoice){name, format, to}, NULL, error)
+                              result, &(SafeguardDocumentChoice){name, format, to}, NULL, error)
                         : NULL;
 }

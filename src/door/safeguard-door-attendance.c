@@ -158,6 +158,6 @@ safeguard_judge_attendance (const SafeguardSubject *subject, GError **error)
                            : NULL;
 
   return attendance != NULL ? (SafeguardRuling *)safeguard_governance_assess_attendance (
-             governance, attendance, subject->at, error)
+                                  governance, attendance, subject->at, error)
                             : NULL;
 }

@@ -218,9 +218,10 @@ write_document (gpointer content,
   const Content *self = content;
   SafeguardCaseload *caseload = self->periods->pdata[0];
 
-  return g_str_equal (name, CHILDREN) ? write_children (caseload, stream, cancellable, error)
-                                      : safeguard_caseload_write_icalendar (
-                                          caseload, find_stamp (self), stream, cancellable, error);
+  return g_str_equal (name, CHILDREN)
+             ? write_children (caseload, stream, cancellable, error)
+             : safeguard_caseload_write_icalendar (caseload, find_stamp (self), stream, cancellable,
+                                                   error);
 }
 
 /* With a list of periods, each has its own tables, but they share each CSV file. */

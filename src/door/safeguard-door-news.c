@@ -87,9 +87,10 @@ combine_packs (SafeguardCatalogue *release, SafeguardCatalogue *now, GError **er
           safeguard_editions_add (editions, g_ptr_array_index (packs, i), log);
     }
 
-  return safeguard_issue_log_check (log, error) ? safeguard_catalogue_new_over (
-             NULL, g_steal_pointer (&editions), safeguard_list_new_empty (SAFEGUARD_TYPE_ISSUE))
-                                                : NULL;
+  return safeguard_issue_log_check (log, error)
+             ? safeguard_catalogue_new_over (NULL, g_steal_pointer (&editions),
+                                             safeguard_list_new_empty (SAFEGUARD_TYPE_ISSUE))
+             : NULL;
 }
 
 /* The newest release on the requested date, or otherwise the one before the current packs. */

@@ -155,7 +155,7 @@ safeguard_response_take_text (char *text)
 /* --- for callers */
 
 #define LOCK(self)                                                                                 \
-  G_GNUC_UNUSED g_autoptr (GRecMutexLocker) locker = g_rec_mutex_locker_new (&(self)->lock)
+  G_GNUC_UNUSED g_autoptr (GRecMutexLocker) locker = g_rec_mutex_locker_new (&(self) -> lock)
 
 static gboolean
 is_response (SafeguardResponse *self)

@@ -180,7 +180,7 @@ safeguard_outlook_list_budget (const SafeguardOutlook *self)
   };
   Table table = {self, safeguard_listing_new ("budget", "Budget and forecast", columns),
                  has_ended ? safeguard_statement_has_movement (
-                     self->book, SAFEGUARD_ACCOUNT_EXPENDITURE, self->year)
+                                 self->book, SAFEGUARD_ACCOUNT_EXPENDITURE, self->year)
                            : self->forecast.lines->len > 0};
   gboolean has_budget = FALSE;
 

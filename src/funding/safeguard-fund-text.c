@@ -298,10 +298,12 @@ close_list (SafeguardFundText *self, SafeguardTextPart *part, GError **error)
 static SafeguardDocument *
 end_text (SafeguardFundText *self, GError **error)
 {
-  return self->opened != NULL ? reject (
-             self, self->opened, SAFEGUARD_ERROR_MALFORMED_TEXT,
-             "the list of events that starts here is not closed, so the file is incomplete", error)
-                              : NULL;
+  return self->opened != NULL
+             ? reject (
+                   self, self->opened, SAFEGUARD_ERROR_MALFORMED_TEXT,
+                   "the list of events that starts here is not closed, so the file is incomplete",
+                   error)
+             : NULL;
 }
 
 /* Text without brackets is either one YAML document or invalid. */

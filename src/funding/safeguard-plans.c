@@ -158,8 +158,7 @@ safeguard_plans_count_once (SafeguardBook *book, const SafeguardFundAct *payment
                         safeguard_fund_act_get_day_year (payment));
 
   open_months (book->plans, GUINT_TO_POINTER (key))
-      ->on_commitments[safeguard_day_number_get_financial_month (payment->moment.day)]
-      += pence;
+      ->on_commitments[safeguard_day_number_get_financial_month (payment->moment.day)] += pence;
 }
 
 static void

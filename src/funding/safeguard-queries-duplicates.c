@@ -131,10 +131,12 @@ add_query (SafeguardFundRuling *self, const Entry *pair)
   const SafeguardFundAct *act = pair->act;
   const char *heading = safeguard_funding_get_heading (self->funding, (guint)pair->heading)->name;
   g_autofree char *subject
-      = act->contributor >= 0 ? g_strconcat (
-            "from ",
-            safeguard_funding_get_contributor (self->funding, (guint)act->contributor)->name, NULL)
-                              : g_strdup_printf ("under '%s'", heading);
+      = act->contributor >= 0
+            ? g_strconcat (
+                  "from ",
+                  safeguard_funding_get_contributor (self->funding, (guint)act->contributor)->name,
+                  NULL)
+            : g_strdup_printf ("under '%s'", heading);
   g_autofree char *pence = safeguard_pence_to_text (pair->pence);
   g_autofree char *first = safeguard_day_number_to_text (act->moment.day);
   g_autofree char *second = safeguard_day_number_to_text (pair[1].act->moment.day);

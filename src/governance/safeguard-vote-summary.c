@@ -251,11 +251,11 @@ tell_outcome (SafeguardVoteRuling *self, SafeguardSummaryParts *out)
   g_autofree char *outcome
       = self->outcome != self->counted
             ? g_strconcat (
-                self->vote->rule->about, " is not confirmed, because ",
-                doubt != NULL
-                    ? doubt
-                    : "it depends on the vote of someone who is not recorded as attending",
-                NULL)
+                  self->vote->rule->about, " is not confirmed, because ",
+                  doubt != NULL
+                      ? doubt
+                      : "it depends on the vote of someone who is not recorded as attending",
+                  NULL)
             : g_strconcat (self->vote->rule->about,
                            self->outcome == SAFEGUARD_VOTE_OUTCOME_CARRIED ? " is agreed"
                                                                            : " is not agreed",
@@ -360,9 +360,10 @@ safeguard_vote_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts 
   const SafeguardVoteRule *rule = self->vote->rule;
   const GPtrArray *findings = safeguard_ruling_peek_own_findings (ruling);
   const SafeguardTimescaleRule *timescale
-      = safeguard_vote_rule_is_to_notify (rule) ? safeguard_timescales_find (
-            self->vote->governance->assurance->timescales, NOTIFY_TIMESCALE, NULL)
-                                                : NULL;
+      = safeguard_vote_rule_is_to_notify (rule)
+            ? safeguard_timescales_find (self->vote->governance->assurance->timescales,
+                                         NOTIFY_TIMESCALE, NULL)
+            : NULL;
   gboolean is_notifying = timescale != NULL && timescale->limit_text != NULL;
   gboolean is_deadlocked = safeguard_vote_ruling_is_deadlocked (self);
   const char *referee = safeguard_vote_ruling_get_referee (self);

@@ -290,10 +290,10 @@ link_matter (Batch *self, SafeguardLinkedRecord *meeting, SafeguardEvent *event)
           self, meeting,
           action != NULL
               ? g_strdup_printf (
-                  "no earlier record has the action %s/%s, so its progress is not counted", id,
-                  action)
+                    "no earlier record has the action %s/%s, so its progress is not counted", id,
+                    action)
               : g_strdup_printf (
-                  "a confirmation matches no decision of meeting %s, so it is not counted", id));
+                    "a confirmation matches no decision of meeting %s, so it is not counted", id));
       return;
     }
   add_progress (self, named, meeting, event);

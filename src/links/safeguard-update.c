@@ -294,9 +294,10 @@ safeguard_area_record_update_from (SafeguardAreaRecord *self,
 
   g_autoptr (GVariant) owned = fields != NULL ? g_variant_ref_sink (fields) : NULL;
   g_autoptr (SafeguardDocument) read = safeguard_fields_read_variant (owned, error);
-  SafeguardTable *table = read != NULL ? safeguard_area_record_update_from_node (
-                              self, source, relation, safeguard_document_get_root (read), error)
-                                       : NULL;
+  SafeguardTable *table
+      = read != NULL ? safeguard_area_record_update_from_node (
+                           self, source, relation, safeguard_document_get_root (read), error)
+                     : NULL;
 
   if (table != NULL || error == NULL)
     return table;

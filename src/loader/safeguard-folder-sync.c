@@ -272,13 +272,14 @@ sync_rows (const Run *self, SafeguardAreaRecord *record, const char *text, GErro
   g_autoptr (SafeguardDocument) rows
       = fields != NULL ? safeguard_document_read_record ("rows", text, strlen (text), error) : NULL;
 
-  return rows != NULL ? safeguard_area_record_sync_node (
-             record, safeguard_document_get_root (rows), safeguard_document_get_root (fields),
-             is_accepted (self, record->id) ? SAFEGUARD_MISSING_RETRACTED
-             : self->keeps_missing          ? SAFEGUARD_MISSING_KEPT
-                                            : SAFEGUARD_MISSING_USUAL,
-             error)
-                      : NULL;
+  return rows != NULL
+             ? safeguard_area_record_sync_node (
+                   record, safeguard_document_get_root (rows), safeguard_document_get_root (fields),
+                   is_accepted (self, record->id) ? SAFEGUARD_MISSING_RETRACTED
+                   : self->keeps_missing          ? SAFEGUARD_MISSING_KEPT
+                                                  : SAFEGUARD_MISSING_USUAL,
+                   error)
+             : NULL;
 }
 
 static SafeguardAreaRecord *

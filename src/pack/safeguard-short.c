@@ -14,7 +14,7 @@ static SafeguardNode *
 find_in (SafeguardAmendment *pack, const char *path)
 {
   return pack != NULL ? (SafeguardNode *)safeguard_node_find_rule_path (
-             safeguard_amendment_get_root (pack), path)
+                            safeguard_amendment_get_root (pack), path)
                       : NULL;
 }
 

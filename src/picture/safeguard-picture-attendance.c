@@ -131,7 +131,7 @@ say_answer (GListModel *seats)
 
   return below == 0 ? g_strdup ("No member has missed too many meetings")
                     : g_strdup_printf (
-                        "%u of %u members can no longer reach the minimum attendance", below, n);
+                          "%u of %u members can no longer reach the minimum attendance", below, n);
 }
 
 static char *

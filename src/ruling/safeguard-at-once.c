@@ -38,9 +38,10 @@ static SafeguardDayNumber
 find_until (SafeguardClock *clock, SafeguardCalendar *calendar, const SafeguardMoment *at)
 {
   SafeguardDayNumber due = clock->dates.due.day;
-  SafeguardDayNumber next = calendar != NULL ? safeguard_working_days_add (
-                                safeguard_calendar_peek_working_days (calendar), at->day, 1)
-                                             : 0;
+  SafeguardDayNumber next = calendar != NULL
+                                ? safeguard_working_days_add (
+                                      safeguard_calendar_peek_working_days (calendar), at->day, 1)
+                                : 0;
 
   if (due <= at->day)
     return 0;

@@ -164,9 +164,10 @@ static void
 add_following_step (const SafeguardLimitScreen *self, const SafeguardNode *step)
 {
   g_autoptr (SafeguardClock) clock
-      = self->timescales != NULL && self->at->day != 0 ? safeguard_timescales_start_from (
-            self->timescales, safeguard_node_say (step, "clock"), self->at, NULL, G_MININT64, NULL)
-                                                       : NULL;
+      = self->timescales != NULL && self->at->day != 0
+            ? safeguard_timescales_start_from (self->timescales, safeguard_node_say (step, "clock"),
+                                               self->at, NULL, G_MININT64, NULL)
+            : NULL;
   g_autofree char *day = clock != NULL ? safeguard_clock_name_due (clock) : NULL;
 
   if (day == NULL)
@@ -414,9 +415,10 @@ static gboolean
 ends_soon (const SafeguardLimitScreen *self, const SafeguardClock *clock)
 {
   SafeguardDayNumber next
-      = self->calendar != NULL ? safeguard_working_days_add (
-            safeguard_calendar_peek_working_days (self->calendar), self->at->day, 1)
-                               : 0;
+      = self->calendar != NULL
+            ? safeguard_working_days_add (safeguard_calendar_peek_working_days (self->calendar),
+                                          self->at->day, 1)
+            : 0;
 
   return clock->rule->stated.unit == SAFEGUARD_UNIT_HOURS || clock->dates.due.day <= next;
 }

@@ -34,8 +34,8 @@ safeguard_ruling_get_suggestions (SafeguardRuling *self)
   return self->notes == NULL
              ? safeguard_list_new_empty (SAFEGUARD_TYPE_SUGGESTION)
              : safeguard_list_new_take (
-                 SAFEGUARD_TYPE_SUGGESTION,
-                 g_ptr_array_copy (self->notes->suggestions, safeguard_list_copy_object, NULL));
+                   SAFEGUARD_TYPE_SUGGESTION,
+                   g_ptr_array_copy (self->notes->suggestions, safeguard_list_copy_object, NULL));
 }
 
 void

@@ -61,7 +61,7 @@ static SafeguardClock *
 forecast_clock (const SafeguardScreenSubject *subject, const char *id)
 {
   return subject->at->day != 0 ? safeguard_timescales_start_from (
-             subject->timescales, id, subject->at, NULL, G_MININT64, NULL)
+                                     subject->timescales, id, subject->at, NULL, G_MININT64, NULL)
                                : NULL;
 }
 

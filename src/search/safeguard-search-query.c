@@ -62,7 +62,7 @@ find_place (const SafeguardSearch *search, const SafeguardSearchIndex *index, ch
         g_autofree char *name = join_place_name (index, words, from, from + length);
         SafeguardPlaceNote *note
             = name != NULL ? safeguard_catalogue_find_place (
-                  search->catalogue, name, safeguard_layers_get_on (index->layers))
+                                 search->catalogue, name, safeguard_layers_get_on (index->layers))
                            : NULL;
 
         /* The reader of postcodes finds one anywhere in a name, and would take every word. */

@@ -89,7 +89,7 @@ read_pattern (SafeguardThresholds *thresholds,
   self->citations = safeguard_node_get (node, "cite") != NULL
                         ? safeguard_pack_read_citations (rule->pack, node, log)
                         : safeguard_pack_cite_itself (
-                            rule->pack, safeguard_pack_get_id (rule->pack), "Patterns");
+                              rule->pack, safeguard_pack_get_id (rule->pack), "Patterns");
   self->terms = g_array_new (FALSE, FALSE, sizeof (SafeguardCountTerm));
   self->after = safeguard_node_as_texts (safeguard_node_get (count, "after"), log);
   self->or_topics = safeguard_node_as_texts (safeguard_node_get (node, "or-topics"), log);

@@ -107,7 +107,7 @@ struct _SafeguardThresholds
 
 /* Rows of one level that lead to different duties have ranks of their own within the level. */
 #define SAFEGUARD_RANKS_PER_LEVEL 1000
-#define SAFEGUARD_LEAST_RANK(level) ((level)*SAFEGUARD_RANKS_PER_LEVEL)
+#define SAFEGUARD_LEAST_RANK(level) ((level) * SAFEGUARD_RANKS_PER_LEVEL)
 #define SAFEGUARD_MOST_RANK(level) (SAFEGUARD_LEAST_RANK (level) + SAFEGUARD_RANKS_PER_LEVEL - 1)
 
 static inline int

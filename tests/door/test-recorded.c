@@ -34,9 +34,10 @@ code_of (const char *answer)
   g_autoptr (JsonNode) node = json_from_string (answer, NULL);
   JsonObject *object = json_node_get_object (node);
 
-  return json_object_has_member (object, "error") ? g_strdup (json_object_get_string_member (
-             json_object_get_object_member (object, "error"), "code"))
-                                                  : NULL;
+  return json_object_has_member (object, "error")
+             ? g_strdup (json_object_get_string_member (
+                   json_object_get_object_member (object, "error"), "code"))
+             : NULL;
 }
 
 static void

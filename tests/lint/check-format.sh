@@ -1,9 +1,9 @@
 #!/bin/sh
 # SPDX-License-Identifier: LGPL-2.1-or-later
-# check-format.sh SOURCE-ROOT: C as .clang-format lays it out; ./run format does it.
+# check-format.sh SOURCE-ROOT [--write]: checks that C is laid out as .clang-format says. ./run format gives --write.
+# The files in older-files.txt are left as they are.
 set -eu
 cd "$1"
-for folder in src include tests bindings examples; do
-  [ -d "$folder" ] || continue
-  find "$folder" -name node_modules -prune -o \( -name '*.c' -o -name '*.h' \) -print0
-done | xargs -0 clang-format --dry-run --Werror
+if [ "${2:-}" = --write ]; then set -- -i; else set -- --dry-run --Werror; fi
+find src include tests bindings examples -name node_modules -prune -o \( -name '*.c' -o -name '*.h' \) -print |
+  grep -vxFf tests/lint/older-files.txt | xargs -d '\n' clang-format-22 "$@"

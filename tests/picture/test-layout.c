@@ -142,9 +142,10 @@ check (const char *svg)
 static char *
 make_text (GRand *rand)
 {
-  static const char *const parts[] = {
-      "Rapid review ", "W",  "<b>&\"", "漢字",      "section-47-", "É", "\x01",      "\xe2\x80\xae",
-      "Mmmmmmmmmmm",   "\n", " ",      "e\xcc\x81", "ﷺ ",          "😀", "0123456789"};
+  static const char *const parts[]
+      = {"Rapid review ", "W",           "<b>&\"", "漢字", "section-47-", "É",  "\x01",
+         "\xe2\x80\xae",  "Mmmmmmmmmmm", "\n",     " ",    "e\xcc\x81",   "ﷺ ", "😀",
+         "0123456789"};
   GString *text = g_string_new ("x");
 
   for (int i = g_rand_int_range (rand, 0, 40); i > 0; i--)

@@ -698,8 +698,7 @@ test_random_events (void)
     UNFINISHED,
     SIGNED_OFF,
     DROPPED
-  } states[2]
-      = {UNFINISHED, UNFINISHED};
+  } states[2] = {UNFINISHED, UNFINISHED};
   g_autoptr (GRand) random = g_rand_new_with_seed (7);
   g_autoptr (SafeguardAreaRecord) record = start ("no-review-decided");
 

@@ -299,10 +299,7 @@ test_listing (void)
   g_assert_nonnull (strstr (html->str, ">-£1,234,567.80<"));
 }
 
-#define AT(name, row)                                                                              \
-  {                                                                                                \
-    name, NULL, row                                                                                \
-  }
+#define AT(name, row) {name, NULL, row}
 
 /* Adds a column to a table that has its headings in row 1 and ends at row 99. */
 static void

@@ -123,8 +123,7 @@ safeguard_audit_fields_new (const SafeguardAuditScheme *scheme, SafeguardAuditEv
     safeguard_fields_add (fields, agencies, wording[type].agencies,
                           g_str_equal (agencies, "agencies") ? SAFEGUARD_FIELD_TEXTS
                                                              : SAFEGUARD_FIELD_TEXT)
-        ->is_required
-        = TRUE;
+        ->is_required = TRUE;
   if (type == SAFEGUARD_AUDIT_EVIDENCE_REQUESTED)
     add_standard_choice (fields, scheme, "Leave this empty if it is about the whole return.");
   if (type == SAFEGUARD_AUDIT_EVIDENCE_RECEIVED)

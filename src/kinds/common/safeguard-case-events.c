@@ -26,8 +26,7 @@ safeguard_note_event_describe (gboolean in_concern)
 
   safeguard_fields_add (fields, SAFEGUARD_FIELD_NOTE_TEXT, "What have you seen or been told?",
                         SAFEGUARD_FIELD_TEXT)
-      ->is_required
-      = TRUE;
+      ->is_required = TRUE;
   if (in_concern)
     safeguard_fields_add (fields, SAFEGUARD_FIELD_FROM_CHILD, "Are these the child's own words?",
                           SAFEGUARD_FIELD_BOOLEAN);
@@ -38,11 +37,9 @@ safeguard_note_event_describe (gboolean in_concern)
   suggested->is_derived = suggested->is_merged = TRUE;
   safeguard_fields_add (fields, SAFEGUARD_FIELD_NOTE_SOURCE, "Source of the suggestions",
                         SAFEGUARD_FIELD_TEXT)
-      ->is_hidden
-      = TRUE;
+      ->is_hidden = TRUE;
   safeguard_fields_add (fields, SAFEGUARD_FIELD_READING, "Other findings", SAFEGUARD_FIELD_ANY)
-      ->is_derived
-      = TRUE;
+      ->is_derived = TRUE;
 
   return fields;
 }

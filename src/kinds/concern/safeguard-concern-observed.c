@@ -289,14 +289,15 @@ safeguard_observed_suggest (SafeguardResult *result,
           = safeguard_day_number_to_text (safeguard_entry_get_day (&seen[i].entry));
       /* Several of an area's levels can have the same response. */
       g_autoptr (SafeguardLevel) own
-          = seen[i].grade == seen->grade ? safeguard_grade_make_level (
-                thresholds, seen->grade,
-                seen[i].row != NULL
-                        && safeguard_moves_find_rules (result, seen[i].entry.event) == NULL
-                    ? seen[i].row->level
-                    : NULL,
-                seen[i].citations)
-                                         : NULL;
+          = seen[i].grade == seen->grade
+                ? safeguard_grade_make_level (
+                      thresholds, seen->grade,
+                      seen[i].row != NULL
+                              && safeguard_moves_find_rules (result, seen[i].entry.event) == NULL
+                          ? seen[i].row->level
+                          : NULL,
+                      seen[i].citations)
+                : NULL;
 
       if (level == NULL
           || (own != NULL && safeguard_level_get_number (own) > safeguard_level_get_number (level)))

@@ -200,9 +200,10 @@ add_steps (const SafeguardContext *context, SafeguardResult *result, GPtrArray *
 
       /* The first entry is about no year or business case, so it cannot go badly. */
       const SafeguardNode *outcomes
-          = item->detail != NULL || item->subject != NULL ? safeguard_task_outcomes_find (
-                SAFEGUARD_RULING (result)->layers, result->kind->name, NULL, item->act)
-                                                          : NULL;
+          = item->detail != NULL || item->subject != NULL
+                ? safeguard_task_outcomes_find (SAFEGUARD_RULING (result)->layers,
+                                                result->kind->name, NULL, item->act)
+                : NULL;
 
       if (outcomes == NULL)
         continue;

@@ -144,9 +144,10 @@ static gboolean
 was_ended (const SafeguardHandleCheck *self, const SafeguardItemParts *item)
 {
   SafeguardEvent *ending
-      = item != NULL && item->ended_by != NULL ? safeguard_history_find (
-            safeguard_handle_peek_result (self, item->clock)->context.history, item->ended_by)
-                                               : NULL;
+      = item != NULL && item->ended_by != NULL
+            ? safeguard_history_find (
+                  safeguard_handle_peek_result (self, item->clock)->context.history, item->ended_by)
+            : NULL;
 
   return ending != NULL && safeguard_concern_is_ending (ending);
 }

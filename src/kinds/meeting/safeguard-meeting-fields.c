@@ -51,8 +51,7 @@ describe_opened (SafeguardGovernance *governance)
   add_body (fields, governance, "Which group met?");
   safeguard_fields_add (fields, SAFEGUARD_FIELD_NOBODY_ATTENDED, "Nobody attended",
                         SAFEGUARD_FIELD_BOOLEAN)
-      ->is_hidden
-      = TRUE;
+      ->is_hidden = TRUE;
   safeguard_fields_add_text (fields, "place", "Place")->is_hidden = TRUE;
   safeguard_fields_add_text (fields, "chair", "Chair")->is_hidden = TRUE;
 
@@ -141,8 +140,7 @@ describe_action_review (const char *type)
   safeguard_fields_add (fields, "due", "New due date", SAFEGUARD_FIELD_DATE);
   safeguard_fields_add (fields, SAFEGUARD_FIELD_COMPLETED_ON, "When was it completed?",
                         SAFEGUARD_FIELD_DATE)
-      ->description
-      = g_strdup ("Leave this empty if the action's own record has the date.");
+      ->description = g_strdup ("Leave this empty if the action's own record has the date.");
   safeguard_fields_find (fields, "meeting")->description
       = g_strdup ("Or that of the review, audit or other record that has the action.");
 
@@ -204,8 +202,7 @@ describe_attended (SafeguardGovernance *governance, const char *body)
                         SAFEGUARD_FIELD_BOOLEAN);
   safeguard_fields_add (fields, "nominated", "Did their agency nominate them?",
                         SAFEGUARD_FIELD_BOOLEAN)
-      ->description
-      = g_strdup ("Answer yes for a deputy who was named beforehand.");
+      ->description = g_strdup ("Answer yes for a deputy who was named beforehand.");
 
   return fields;
 }

@@ -167,8 +167,7 @@ describe (const SafeguardContext *context, const char *id, GError **error)
   if (type == ORGANISATION_JOINED)
     {
       safeguard_fields_add (fields, "agency", "Which agency does it act as?", SAFEGUARD_FIELD_TEXT)
-          ->description
-          = g_strdup ("Leave this out if the name shows it, or if none fits.");
+          ->description = g_strdup ("Leave this out if the name shows it, or if none fits.");
       require (fields, "organisation", "What is it called?", SAFEGUARD_FIELD_TEXT);
       safeguard_fields_add (fields, "succeeds", "Which organisation does it replace?",
                             SAFEGUARD_FIELD_TEXT);
@@ -416,7 +415,7 @@ join (SafeguardPartnership *self, SafeguardEvent *event, GError **error)
   return name != NULL
          && (earlier != NULL ? safeguard_partnership_succeed (self, earlier, name, when, error)
                              : safeguard_partnership_add_organisation (
-                                 self, name, agency != NULL ? agency : name, when, NULL, error));
+                                   self, name, agency != NULL ? agency : name, when, NULL, error));
 }
 
 /* Assurance covers the financial year of the evaluation. */

@@ -41,9 +41,8 @@ add_questions (SafeguardFields *fields, SafeguardChecklist *checklist)
           && safeguard_fields_find (fields, *id) == NULL)
         safeguard_fields_add (fields, *id, fact->ask != NULL ? fact->ask : *id,
                               SAFEGUARD_FIELD_ANSWER)
-            ->description
-            = g_strdup_printf ("This is from '%s'. Leave it empty for other posts.",
-                               checklist->name);
+            ->description = g_strdup_printf ("This is from '%s'. Leave it empty for other posts.",
+                                             checklist->name);
     }
 }
 

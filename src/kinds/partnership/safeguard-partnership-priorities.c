@@ -21,8 +21,7 @@ void
 safeguard_priorities_add_fields (SafeguardFields *fields)
 {
   safeguard_fields_add (fields, "priority", "What is the priority called?", SAFEGUARD_FIELD_TEXT)
-      ->is_required
-      = TRUE;
+      ->is_required = TRUE;
   if (!g_str_equal (fields->type, SAFEGUARD_EVENT_PRIORITY_SET))
     return;
   safeguard_fields_add (fields, "aim", "What should change for children?", SAFEGUARD_FIELD_TEXT);

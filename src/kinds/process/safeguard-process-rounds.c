@@ -15,9 +15,10 @@ find_date_field (const SafeguardProcedure *procedure,
                  const SafeguardActRule *from,
                  const SafeguardActRule *act)
 {
-  const SafeguardTypedEvent *type = from != NULL ? safeguard_typed_events_find (
-                                        safeguard_procedure_peek_typed_events (procedure), from->id)
-                                                 : NULL;
+  const SafeguardTypedEvent *type
+      = from != NULL ? safeguard_typed_events_find (
+                           safeguard_procedure_peek_typed_events (procedure), from->id)
+                     : NULL;
 
   for (guint i = 0; type != NULL && i < type->n_fields; i++)
     if (g_strcmp0 (type->fields[i].due_for, act->id) == 0)

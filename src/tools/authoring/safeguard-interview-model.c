@@ -268,10 +268,11 @@ safeguard_interview_write_overlay (const SafeguardInterview *interview, Safeguar
   write_groups (self, text);
   write_timescales (self, text);
   write_shares (self, text);
-  safeguard_json_add_text (builder, "file",
-                           SAY ("area", 0) != NULL ? safeguard_new_pack_print (
-                               self, "%s-arrangements.yaml", SAY ("area", 0))
-                                                   : NULL);
+  safeguard_json_add_text (
+      builder, "file",
+      SAY ("area", 0) != NULL
+          ? safeguard_new_pack_print (self, "%s-arrangements.yaml", SAY ("area", 0))
+          : NULL);
   safeguard_json_add_text (builder, "pack", SAY ("area", 0) != NULL ? text->str : NULL);
   if (SAY ("area", 0) != NULL)
     {

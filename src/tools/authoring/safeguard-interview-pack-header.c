@@ -307,13 +307,15 @@ safeguard_new_pack_write_frame (SafeguardNewPack *self, GString *text)
   g_autofree char *iso = safeguard_day_number_to_iso (from);
   g_autofree char *name = safeguard_area_to_name (area);
   const char *id = make_id (self, area, from, iso);
-  const char *because = first->state == SAFEGUARD_REPLY_NOT_STATED
-                            ? "the document gives no start date, so this date is a placeholder"
-                        : first->value == NULL
-                            ? "the start date has not been given yet, so this date is a placeholder"
-                        : first->sort != NULL ? safeguard_new_pack_print (
-                              self, "the document says %s and gives no exact date", first->value)
-                                              : NULL;
+  const char *because
+      = first->state == SAFEGUARD_REPLY_NOT_STATED
+            ? "the document gives no start date, so this date is a placeholder"
+        : first->value == NULL
+            ? "the start date has not been given yet, so this date is a placeholder"
+        : first->sort != NULL
+            ? safeguard_new_pack_print (self, "the document says %s and gives no exact date",
+                                        first->value)
+            : NULL;
 
   title = safeguard_new_pack_quote (
       self, title != NULL

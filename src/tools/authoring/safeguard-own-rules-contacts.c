@@ -77,11 +77,12 @@ add_contact (SafeguardOwnForm *self, const GArray *rules, const Contact *contact
   const char *name = ASK (PRINT ("%s-name", contact->id), "Name of the team or post",
                           .current = contact->name, .read = safeguard_reply_read_text);
   const char *hours
-      = contact == &contacts[0] ? ASK (
-            "by-day-hours", "Opening hours on a working day (optional)",
-            "For example, 8.30am to 5pm. If you leave this empty, answers assume 9am to 5pm.",
-            current_hours, safeguard_reply_read_hours)
-                                : NULL;
+      = contact == &contacts[0]
+            ? ASK (
+                  "by-day-hours", "Opening hours on a working day (optional)",
+                  "For example, 8.30am to 5pm. If you leave this empty, answers assume 9am to 5pm.",
+                  current_hours, safeguard_reply_read_hours)
+            : NULL;
 
   if (number != NULL && self->is_shared)
     {

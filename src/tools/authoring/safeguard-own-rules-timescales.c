@@ -237,7 +237,7 @@ write_routes (SafeguardOwnForm *self, Process *process, guint number, guint n_st
   guint n_kept = MIN (n_stages, process->stages->len);
   g_autofree const char **leads_to
       = number < n_kept ? safeguard_node_as_texts (
-            safeguard_node_get (stages[number - 1].node, "leads-to"), NULL)
+                              safeguard_node_get (stages[number - 1].node, "leads-to"), NULL)
                         : NULL;
   g_autoptr (GString) routes = g_string_new (NULL);
 

@@ -430,9 +430,10 @@ load (OwnRules *self, GError **error)
       = bytes != NULL ? safeguard_catalogue_with_text (below, &overlay, NULL, error)
                       : g_object_ref (below);
   g_autoptr (SafeguardPolicy) policy
-      = catalogue != NULL ? safeguard_catalogue_get_best (
-            catalogue, self->area, MAX (self->start, self->form.interview.today), TRUE, error)
-                          : NULL;
+      = catalogue != NULL
+            ? safeguard_catalogue_get_best (
+                  catalogue, self->area, MAX (self->start, self->form.interview.today), TRUE, error)
+            : NULL;
 
   g_set_object (&self->policy, policy);
 

@@ -85,7 +85,7 @@ find_export (const SafeguardCaseRows *rows)
 
   return (Export){last, slack != 0 ? last + MAX (slack, MONTH / 2)
                                    : safeguard_financial_year_end (
-                                       safeguard_day_number_get_financial_year (last))};
+                                         safeguard_day_number_get_financial_year (last))};
 }
 
 /* The start of the last run of @days with no long gap. @days must not be empty. */

@@ -73,7 +73,7 @@ safeguard_case_periods_look_back (const GPtrArray *self,
       gboolean is_there = period->rows->since != 0 && period->rows->since <= before.days.from;
 
       g_ptr_array_add (befores, is_there ? safeguard_caseload_for_period (
-                                    period, &before, *left_out == NULL ? left_out : NULL)
+                                               period, &before, *left_out == NULL ? left_out : NULL)
                                          : NULL);
     }
 

@@ -32,22 +32,10 @@ typedef struct
   guint64 look_back;         /* it needs the previous 12 months, or one of these fields */
 } Needs;
 
-#define REFERRALS                                                                                  \
-  {                                                                                                \
-    BIT (REFERRAL), "the files have no referrals"                                                  \
-  }
-#define PLANS                                                                                      \
-  {                                                                                                \
-    BIT (PLAN), "the files have no child protection plans"                                         \
-  }
-#define PLAN_ENDS                                                                                  \
-  {                                                                                                \
-    BIT (PLAN_ENDED), "the files have no column for the end date of a plan"                        \
-  }
-#define CARE                                                                                       \
-  {                                                                                                \
-    ANY_CARE, "the files have no looked-after children"                                            \
-  }
+#define REFERRALS {BIT (REFERRAL), "the files have no referrals"}
+#define PLANS {BIT (PLAN), "the files have no child protection plans"}
+#define PLAN_ENDS {BIT (PLAN_ENDED), "the files have no column for the end date of a plan"}
+#define CARE {ANY_CARE, "the files have no looked-after children"}
 
 /* A measure with no entry is always counted. */
 static const Needs needs[SAFEGUARD_MEASURE_N] = {

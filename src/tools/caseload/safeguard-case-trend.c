@@ -82,9 +82,10 @@ static GArray *
 list_months (const SafeguardCaseYear *period, gboolean is_chosen)
 {
   GArray *months = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseYear));
-  SafeguardDayNumber from = is_chosen ? period->from
-                                      : safeguard_case_find_months_before (
-                                          find_calendar_month (period->to).to + 1, DEFAULT_MONTHS);
+  SafeguardDayNumber from
+      = is_chosen ? period->from
+                  : safeguard_case_find_months_before (find_calendar_month (period->to).to + 1,
+                                                       DEFAULT_MONTHS);
 
   while (from <= period->to)
     {

@@ -283,8 +283,7 @@ find_uncovered (const SafeguardCaseload *self,
       if (duty->state == SAFEGUARD_CASE_STATE_RUNNING
           || duty->state == SAFEGUARD_CASE_STATE_OVERDUE)
         cut[duty->kind == SAFEGUARD_CASE_DUTY_REASSESSMENT ? SAFEGUARD_CASE_DUTY_ASSESSMENT
-                                                           : duty->kind]
-            = FALSE;
+                                                           : duty->kind] = FALSE;
     }
   SAFEGUARD_FOREACH_CASE_ROW (care, rows, SAFEGUARD_CASE_CARE)
   cut[SAFEGUARD_CASE_DUTY_CARE_REVIEW] |= !is_reviewed;

@@ -91,7 +91,8 @@ describe_danger (const SafeguardCaseRows *rows)
   g_autofree char *records = safeguard_headline_count (n, "record reports", "records report");
 
   return n > 0 ? g_strdup_printf (
-             "Call 999 if nobody has: %s that a child is in immediate danger. " SEE_LIST, records)
+                     "Call 999 if nobody has: %s that a child is in immediate danger. " SEE_LIST,
+                     records)
                : NULL;
 }
 
@@ -102,7 +103,7 @@ describe_protection (const SafeguardCaseRows *rows)
   g_autofree char *records = safeguard_headline_count (n, "record needs", "records need");
 
   return n > 0 ? g_strdup_printf (
-             "%s action today, because a child may be at risk of harm. " SEE_LIST, records)
+                     "%s action today, because a child may be at risk of harm. " SEE_LIST, records)
                : NULL;
 }
 

@@ -128,7 +128,7 @@ fit_columns (SafeguardOffice *self,
           = *column->top == '\0'
                 ? fits
                 : safeguard_office_fits (
-                    self, safeguard_office_print (self, "%s %s", column->top, column->heading));
+                      self, safeguard_office_print (self, "%s %s", column->top, column->heading));
       gboolean is_unused = (skips_series && column->is_series)
                            || (safeguard_office_says ("unused", column->heading)
                                && trial->kind == safeguard_office_find_kind ("actions"));

@@ -286,7 +286,7 @@ apply_roles (SafeguardOffice *office, const Ledger *self)
       if (role == SAFEGUARD_ROW_OPENING)
         from->opens_on = row->day == 0    ? SAFEGUARD_SOME_DAY
                          : row->lacks_day ? safeguard_financial_year_begin (
-                               safeguard_day_number_get_financial_year (row->day))
+                                                safeguard_day_number_get_financial_year (row->day))
                                           : row->day;
       if (role == SAFEGUARD_ROW_PAYMENT || role == SAFEGUARD_ROW_OPENING)
         g_array_index (rows, SafeguardOfficeRow, n_kept++) = *from;

@@ -193,11 +193,12 @@ read_item (SafeguardOfficeLine *line, gpointer data)
         = meeting != NULL ? meeting->group : safeguard_office_find_group (line->office, when);
   safeguard_office_use_meetings (line, item.group);
   /* A month, in a forward plan, is the meeting of that month. */
-  item.day = meeting != NULL || safeguard_office_get_held_day (line->days.held, when) != 0
-                     || !safeguard_office_is_day (line->days.held, when)
-                 ? safeguard_office_get_day (line, "day", NULL)
-                 : safeguard_office_read_day (
-                     safeguard_office_print (line->office, "%s meeting", when), &line->days, NULL);
+  item.day
+      = meeting != NULL || safeguard_office_get_held_day (line->days.held, when) != 0
+                || !safeguard_office_is_day (line->days.held, when)
+            ? safeguard_office_get_day (line, "day", NULL)
+            : safeguard_office_read_day (safeguard_office_print (line->office, "%s meeting", when),
+                                         &line->days, NULL);
   if (item.day == 0)
     item.day = safeguard_office_get_day_above (line);
   g_array_append_val (line->office->records->items, item);

@@ -86,8 +86,8 @@ hash_column (SafeguardTableCopy *copy, const SafeguardOfficeColumn *column)
   return column->field != NULL
              ? column->field->index + 1
              : safeguard_hash_mix (
-                 safeguard_table_copy_hash_cell (copy, column, column->heading, FALSE),
-                 safeguard_table_copy_hash_cell (copy, column, column->top, FALSE));
+                   safeguard_table_copy_hash_cell (copy, column, column->heading, FALSE),
+                   safeguard_table_copy_hash_cell (copy, column, column->top, FALSE));
 }
 
 static gboolean
@@ -144,9 +144,10 @@ add_facts (SafeguardOffice *self,
       note_latest (copy, column, column->is_series ? column->heading : text);
       fact.content += cell;
       if (is_label (copy, column))
-        fact.id += is_fund && value != 0 ? safeguard_hash_mix (
-                       names[c], safeguard_table_copy_hash_cell (copy, column, text, TRUE))
-                                         : cell;
+        fact.id += is_fund && value != 0
+                       ? safeguard_hash_mix (
+                             names[c], safeguard_table_copy_hash_cell (copy, column, text, TRUE))
+                       : cell;
       else if (!copy->is_log)
         g_array_append_vals (
             copy->facts, &(SafeguardTableFact){safeguard_hash_mix (names[c], value), 0, index}, 1);

@@ -155,9 +155,10 @@ double
 safeguard_report_get_contributions_cash (const SafeguardYearlyReport *report)
 {
   const SafeguardReportTable *table = safeguard_report_find_table (report, "statement");
-  guint row = table != NULL ? safeguard_report_find_row (
-                  safeguard_report_peek_row_ids (table->listing), "contributions_paid")
-                            : SAFEGUARD_REPORT_NO_ROW;
+  guint row = table != NULL
+                  ? safeguard_report_find_row (safeguard_report_peek_row_ids (table->listing),
+                                               "contributions_paid")
+                  : SAFEGUARD_REPORT_NO_ROW;
 
   if (row == SAFEGUARD_REPORT_NO_ROW)
     return NAN;

@@ -95,7 +95,7 @@ judge_vote (const SafeguardYearAsked *asked,
             : NULL;
 
   return result != NULL ? safeguard_vote_ruling_get_outcome (
-             safeguard_list_peek (safeguard_result_get_votes (result), 0))
+                              safeguard_list_peek (safeguard_result_get_votes (result), 0))
                         : NO_VOTE;
 }
 

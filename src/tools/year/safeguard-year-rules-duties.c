@@ -418,9 +418,10 @@ put_recorded (const Duties *self, const Recorded *one, SafeguardListing *listing
   const SafeguardYearAsked *asked = self->asked;
   const SafeguardItemParts *item = one->item;
   const Duty *duty = find_duty (self, one->id);
-  const SafeguardOwners *owners = item->who != NULL ? safeguard_owner_reader_read (
-                                      one->stored->owners, item->who, SAFEGUARD_OWNER_OWN_BUSINESS)
-                                                    : NULL;
+  const SafeguardOwners *owners = item->who != NULL
+                                      ? safeguard_owner_reader_read (one->stored->owners, item->who,
+                                                                     SAFEGUARD_OWNER_OWN_BUSINESS)
+                                      : NULL;
   gboolean is_asked_for
       = (duty != NULL && duty->is_asked_for)
         || (safeguard_year_asks_for_partnership (asked)
