@@ -5,10 +5,12 @@ subdir('packs')
 # Floor by floor: a room may include the rooms above it in this list, never those below.
 rooms = ['base', 'pack', 'sheet', 'output', 'disclosure', 'record', 'calendar', 'condition', 'words', 'wording', 'ruling', 'procedure',
          'thresholds', 'governance', 'reviews', 'escalation', 'funding', 'journey', 'casework', 'policy', 'search', 'notes',
-         'area', 'kinds', 'links', 'loader', 'arrangements', 'documents', 'diary', 'picture', 'tools', 'door']
+         'area', 'kinds', 'feed', 'links', 'loader', 'arrangements', 'documents', 'diary', 'picture', 'tools', 'door']
+# These are not on the include path, so an include from another module names the folder.
+named_in_includes = ['feed']
 room_folders = ['.']
 foreach room : rooms
-  room_folders += room
+  room_folders += room in named_in_includes ? [] : room
   subdir(room)
   if room == 'pack'
     reader_sources = safeguard_sources

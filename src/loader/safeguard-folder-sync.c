@@ -5,7 +5,7 @@
 #include <glib/gstdio.h>
 #include <string.h>
 
-#include "safeguard-area-sync-private.h"
+#include "feed/safeguard-feed-private.h"
 #include "safeguard-document-write-private.h"
 #include "safeguard-error-danger-private.h"
 #include "safeguard-error-parts-private.h"

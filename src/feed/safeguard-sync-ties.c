@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Tries each row as late as its date allows, and keeps the order that gives the safer answer. */
-#include "safeguard-sync-private.h"
+#include "safeguard-feed-internal.h"
 
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Finds the remnant of a rejected row, which is the report or the danger that must still count. A
  * remnant never answers or ends anything. */
-#include "safeguard-sync-private.h"
+#include "safeguard-feed-internal.h"
 
 #include "safeguard-document-write-private.h"
 #include "safeguard-error-danger-private.h"

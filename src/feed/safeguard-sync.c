@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Makes a record equal to a source's current rows. */
-#include "safeguard-sync-private.h"
+#include "safeguard-feed-internal.h"
 
 #include <string.h>
 
-#include "safeguard-area-sync-private.h"
+#include "safeguard-feed-private.h"
 #include "safeguard-camel-case-private.h"
 #include "safeguard-encoding-private.h"
 #include "safeguard-error-danger-private.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Puts a source's rows through the usual checks, by adding them to an empty record. */
-#include "safeguard-sync-private.h"
+#include "safeguard-feed-internal.h"
 
 #include "safeguard-area-import-private.h"
 #include "safeguard-area-transfer-private.h"

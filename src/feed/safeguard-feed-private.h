@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* What other modules may call to make a record equal to the rows of a source. */
 #pragma once
 
 #include "safeguard-node-private.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Appends a version of each row that differs from the log, in its content or in its place. */
-#include "safeguard-sync-private.h"
+#include "safeguard-feed-internal.h"
 
 #include "safeguard-document-write-private.h"
 #include "safeguard-erasure-private.h"
