@@ -19,15 +19,38 @@ typedef enum
 /* What happens to missing rows that `accept` does not list. */
 typedef enum
 {
-  SAFEGUARD_MISSING_USUAL, /* they are retracted, unless there are too many */
+  SAFEGUARD_MISSING_USUAL,    /* they are retracted, unless there are too many */
+  SAFEGUARD_MISSING_EXPECTED, /* the same, however many there are */
   SAFEGUARD_MISSING_KEPT,
   SAFEGUARD_MISSING_RETRACTED,
 } SafeguardMissingRows;
 
+/* What one call did, as fields. Its table says the same to the library's users. */
+typedef struct
+{
+  /* The ids of rows, as strings that the lists own. */
+  GPtrArray *retracted;
+  GPtrArray *rejected;
+  GPtrArray *held; /* missing from the source, but kept until a person accepts that */
+
+  /* A row from before `live-from` ended danger or a statutory task that would otherwise be open.
+   * Only the call that first applies the date says so. */
+  gboolean history_ended_protection;
+  /* A row was amended or lost a column, and its earlier version would have left danger. */
+  gboolean amendment_ended_danger;
+  /* The same for danger, a warning about the family, a task for today or a deadline. */
+  gboolean amendment_ended_protection;
+} SafeguardSyncReport;
+
+/* @self may be all zeros. */
+void safeguard_sync_report_clear (SafeguardSyncReport *self);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (SafeguardSyncReport, safeguard_sync_report_clear)
+
 /* As safeguard_area_record_sync(), but an error does not report danger. @fields is a map, or NULL.
- * (transfer full) */
+ * @report may be NULL, and is filled only on success. (transfer full) */
 SafeguardTable *safeguard_area_record_sync_node (SafeguardAreaRecord *self,
                                                  const SafeguardNode *rows,
                                                  const SafeguardNode *fields,
                                                  SafeguardMissingRows missing,
+                                                 SafeguardSyncReport *report,
                                                  GError **error);

@@ -291,6 +291,7 @@ find_missing_rows (Call *self)
 
       if (self->missing == SAFEGUARD_MISSING_RETRACTED
           || g_hash_table_contains (self->accepted, row.id)
+          || self->missing == SAFEGUARD_MISSING_EXPECTED
           || !(is_doubtful || safeguard_sync_row_peek_mark (&row)->is_missing))
         {
           g_ptr_array_add (sync->retracted, (gpointer)logged);
@@ -422,6 +423,37 @@ make_table (const Call *self)
   return safeguard_listing_into_table (table);
 }
 
+/* --- the report */
+
+void
+safeguard_sync_report_clear (SafeguardSyncReport *self)
+{
+  g_clear_pointer (&self->retracted, g_ptr_array_unref);
+  g_clear_pointer (&self->rejected, g_ptr_array_unref);
+  g_clear_pointer (&self->held, g_ptr_array_unref);
+}
+
+static SafeguardSyncReport
+make_report (const SafeguardSync *sync)
+{
+  SafeguardSyncReport report = {.retracted = g_ptr_array_new_with_free_func (g_free),
+                                .rejected = g_ptr_array_new_with_free_func (g_free),
+                                .held = g_ptr_array_new_with_free_func (g_free)};
+
+  for (guint i = 0; i < sync->ordered->len; i++)
+    {
+      const SafeguardSyncRow *row = sync->ordered->pdata[i];
+
+      if (row->rejection != NULL || row->given == NULL)
+        g_ptr_array_add (row->given != NULL ? report.rejected : report.held, g_strdup (row->id));
+    }
+  for (guint i = 0; i < sync->retracted->len; i++)
+    g_ptr_array_add (report.retracted,
+                     g_strdup (((SafeguardLoggedRow *)sync->retracted->pdata[i])->id));
+
+  return report;
+}
+
 /* --- the call */
 
 static gboolean
@@ -445,6 +477,7 @@ sync_held (SafeguardAreaRecord *self,
            const SafeguardNode *rows,
            const SafeguardNode *fields,
            SafeguardMissingRows missing,
+           SafeguardSyncReport *report,
            gboolean *is_changed,
            GError **error)
 {
@@ -464,6 +497,8 @@ sync_held (SafeguardAreaRecord *self,
 
   SafeguardTable *table = run (&call, rows, fields, error) ? make_table (&call) : NULL;
 
+  if (table != NULL && report != NULL)
+    *report = make_report (&call.sync);
   clear_call (&call);
   *is_changed = SAFEGUARD_RECORD (self)->events->len > revision;
 
@@ -475,10 +510,11 @@ safeguard_area_record_sync_node (SafeguardAreaRecord *self,
                                  const SafeguardNode *rows,
                                  const SafeguardNode *fields,
                                  SafeguardMissingRows missing,
+                                 SafeguardSyncReport *report,
                                  GError **error)
 {
   gboolean is_changed = FALSE;
-  SafeguardTable *table = sync_held (self, rows, fields, missing, &is_changed, error);
+  SafeguardTable *table = sync_held (self, rows, fields, missing, report, &is_changed, error);
 
   if (is_changed)
     safeguard_area_record_notify (self);
@@ -540,7 +576,7 @@ safeguard_area_record_sync (SafeguardAreaRecord *self,
   SafeguardTable *table
       = rows != NULL ? safeguard_area_record_sync_node (self, safeguard_document_get_root (rows),
                                                         safeguard_document_get_root (options),
-                                                        SAFEGUARD_MISSING_USUAL, error)
+                                                        SAFEGUARD_MISSING_USUAL, NULL, error)
                      : NULL;
 
   if (table != NULL)

@@ -278,7 +278,7 @@ sync_rows (const Run *self, SafeguardAreaRecord *record, const char *text, GErro
                    is_accepted (self, record->id) ? SAFEGUARD_MISSING_RETRACTED
                    : self->keeps_missing          ? SAFEGUARD_MISSING_KEPT
                                                   : SAFEGUARD_MISSING_USUAL,
-                   error)
+                   NULL, error)
              : NULL;
 }
 
