@@ -10,3 +10,20 @@ INTENDED = []
 def intended(rule):
     INTENDED.append(rule)
     return rule
+
+
+@intended
+def statutory_work_ends_screening(loss):
+    """A transfer in, an emergency order or private fostering ends the screening of an entry that reports nothing."""
+    opening = ('transferred-in', 'emergency-protection-order', 'private-fostering', 'privately-fostered')
+    return (loss.what in ('find-out', 'decide-response') and loss.how == 'missing'
+            and any(name in loss.case.moves[-1] for name in opening) and bool(loss.case.view.tasks))
+
+
+@intended
+def a_lasting_status_is_not_a_report(loss):
+    """A child in care or on a protection plan needs nothing today, after "no" to danger and to signs of harm."""
+    said = {word for move in loss.case.moves for word in move.split()}
+    return (loss.what in ('find-out', 'update-social-worker') and loss.how == 'missing'
+            and {'immediate-danger=no', 'signs-of-harm=no'} <= said
+            and not said.isdisjoint({'looked-after', 'child-protection-plan'}))

@@ -71,6 +71,23 @@ find_ruling_out (const SafeguardConcernFile *file)
 
 /* --- a child with no extra needs */
 
+/* Whether @worry gives only a lasting status, such as having a protection plan. Its level then
+ * describes help that the child already has. */
+static gboolean
+is_only_status (const SafeguardConcernFile *file, const SafeguardWorry *worry)
+{
+  const GArray *signs = worry->report.signs;
+
+  if (signs == NULL || signs->len == 0 || worry->details.notes != NULL
+      || worry->entry->reviews != NULL || worry->details.nothing_fits || worry->details.is_unclear
+      || worry->report.meaning.severity >= SAFEGUARD_SEVERITY_POSSIBLE_HARM)
+    return FALSE;
+  for (guint i = 0; i < signs->len; i++)
+    if (!is_listed (file, "status-facts", g_array_index (signs, SafeguardCaseSign, i).id))
+      return FALSE;
+  return TRUE;
+}
+
 /* Some facts, such as being in custody, have no level but are not universal either. */
 static gboolean
 is_universal (const SafeguardConcernFile *file, const SafeguardWorry *worry)
@@ -91,9 +108,7 @@ is_universal (const SafeguardConcernFile *file, const SafeguardWorry *worry)
 
 /* See "No danger and no sign of harm" in doc/reference/case-details.md. */
 static gboolean
-is_completed_by (const SafeguardConcernFile *file,
-                 const SafeguardCaseTask *task,
-                 const SafeguardCaseEntry *answer)
+can_be_ended_by (const SafeguardCaseTask *task, const SafeguardCaseEntry *answer)
 {
   gboolean was_open = task->ended_by == NULL || task->ended_by->position > answer->position;
 
@@ -103,9 +118,15 @@ is_completed_by (const SafeguardConcernFile *file,
   if (task->reopened_by != NULL)
     return FALSE;
   /* A task that can wait asks about needs, and not about danger. */
-  if (task->urgency < SAFEGUARD_URGENCY_TODAY)
-    return FALSE;
-  return is_listed (file, "completes", task->step->rule.id);
+  return task->urgency >= SAFEGUARD_URGENCY_TODAY;
+}
+
+/* Such a task ends without being done, because nobody did it. */
+static gboolean
+is_needless (const SafeguardConcernFile *file, const SafeguardCaseTask *task)
+{
+  return is_listed (file, "not-needed", task->step->rule.id) && task->report != NULL
+         && is_only_status (file, (const SafeguardWorry *)task->report);
 }
 
 gboolean
@@ -117,18 +138,21 @@ safeguard_concern_finish_finding_out (SafeguardConcernFile *file)
   if (answer == NULL)
     return FALSE;
   for (guint i = 0; i < file->worries->len; i++)
-    if (!is_universal (file, file->worries->pdata[i]))
+    if (!is_universal (file, file->worries->pdata[i])
+        && !is_only_status (file, file->worries->pdata[i]))
       return FALSE;
   for (guint i = 0; i < file->casework->tasks->len; i++)
     {
       SafeguardCaseTask *task = file->casework->tasks->pdata[i];
+      gboolean is_done = is_listed (file, "completes", task->step->rule.id);
 
-      if (!is_completed_by (file, task, answer))
+      if (!can_be_ended_by (task, answer) || !(is_done || is_needless (file, task)))
         continue;
       if (task->ended_by == NULL)
         g_queue_unlink (&task->queue->tasks, &task->link);
       task->ended_by = answer;
-      task->is_done = has_finished = TRUE;
+      task->is_done = is_done;
+      has_finished = TRUE;
       safeguard_casework_note_revival (file->casework, task);
     }
   return has_finished;
