@@ -194,6 +194,10 @@ if not python_wheel
   )
 endif
 
+if not python_wheel and host_machine.system() not in ['windows', 'emscripten']
+  subdir('cmake')
+endif
+
 if get_option('introspection')
   safeguard_gir = gnome.generate_gir(libsafeguard,
     sources: safeguard_headers + reader_sources + safeguard_sources,
