@@ -16,7 +16,7 @@ import house
 HERE = pathlib.Path(__file__).parent
 ARGUMENTS = r' \(((?:[^()]|\((?:[^()]|\([^()]*\))*\))*)\)'
 SEARCH = re.compile(r'\b(?:g_str_has_(?:pre|suf)fix|(?:g_)?strr?str(?:_len)?|strncmp|g_string_replace'
-                    r'|g_regex_match\w*|g_pattern_match\w*)' + ARGUMENTS)
+                    r'|g_regex_match\w*|g_pattern(?:_spec)?_match\w*)' + ARGUMENTS)
 EQUALITY = re.compile(r'\b(?:g_str_equal|g_strcmp0|strcmp|g_strv_contains|g_ptr_array_find_with_equal_func)'
                       + ARGUMENTS)
 WORDING = re.compile(r'(->|\.|_get_|_hinted_)(headline|brief|why|message|remedy|notices|ended_because'
