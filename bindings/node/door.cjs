@@ -1,6 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node */
-/* global FinalizationRegistry, globalThis */
 'use strict';
 // The door as JavaScript has it. What answers is given by whoever loads this file: the addon in Node.js, and in a page the
 // module for WebAssembly.
@@ -32,6 +30,8 @@ const YEARLY_AMOUNT = /^contribution_\d+$/;
 const LONG_NUMBER = new RegExp('\\d'.repeat(16));
 // What may stand beside a question. The library would answer in spite of some other keys, and only tell of them.
 const OPTIONS = ['on', 'at', 'known-on', 'today', 'explain', 'readings', 'lapsed', 'model', 'leave-out-unknown', 'svg'];
+// The members of a request that have no time. So does `from`, unless it starts a timescale.
+const DATE_MEMBERS = ['on', 'date', 'to', 'since'];
 // More than the library reads, so that a circle ends.
 const TOO_DEEP = 1000;
 
@@ -88,6 +88,39 @@ function writeNumber(number) {
  */
 function typeOf(value) {
   return Object.prototype.toString.call(value).slice('[object '.length, -1);
+}
+
+/**
+ * The date in London of a Date or a Temporal time. Midnight as written keeps its date. Any other value is left to the library.
+ * @param {any} value
+ */
+function dateOf(value) {
+  switch (typeOf(value)) {
+    case 'Date':
+      return Number.isNaN(value.getTime()) ? value : formatDate(value.getTime());
+    case 'Temporal.Instant':
+      return formatDate(value.epochMilliseconds);
+    case 'Temporal.ZonedDateTime':
+      return (value.equals(value.startOfDay()) ? value : value.withTimeZone('Europe/London')).toPlainDate();
+    case 'Temporal.PlainDateTime':
+      return value.toPlainDate();
+    default:
+      return value;
+  }
+}
+
+/**
+ * A request takes only a date in some members. This lets a caller give them the same values as any other.
+ * @param {any} request
+ */
+function withDates(request) {
+  if (!isPlain(request))
+    return request;
+  const names = request.verb === 'due' ? DATE_MEMBERS : [...DATE_MEMBERS, 'from'];
+  const dates = names.filter(name => typeof request[name] === 'object').map(name => [name, dateOf(request[name])]);
+  if (typeof request.input?.date === 'object' && isPlain(request.input))
+    dates.push(['input', {...request.input, date: dateOf(request.input.date)}]);
+  return dates.length === 0 ? request : {...request, ...Object.fromEntries(dates)};
 }
 
 /**
@@ -371,8 +404,6 @@ function openForRecords(packs, version) {
   return answer;
 }
 
-// The linter takes all private methods for one.
-/* eslint-disable no-dupe-class-members */
 class Door {
   /** Which door is asked: 0, which none has, once this was closed. */
   #number;
@@ -390,7 +421,7 @@ class Door {
   answer(request) {
     if (typeof request === 'string')
       return checkAnswer(addon.answer(this.#number, checkText(request)));
-    return readAnswer(addon.answer(this.#number, write(request)), isOfFund(request));
+    return readAnswer(addon.answer(this.#number, write(withDates(request))), isOfFund(request));
   }
 
   /** @param {any} request */
@@ -399,7 +430,7 @@ class Door {
     try {
       if (typeof request === 'string')
         return checkAnswer(await addon.answerLater(this.#number, checkText(request)));
-      return readAnswer(await addon.answerLater(this.#number, write(request)), isOfFund(request));
+      return readAnswer(await addon.answerLater(this.#number, write(withDates(request))), isOfFund(request));
     } finally {
       this.#waiting--;
       this.#letGo();
@@ -452,7 +483,7 @@ class Door {
 
   /**
    * @param {string} clock
-   * @param {string | Date} from
+   * @param {import('./index').Moment} from
    * @param {object} options
    */
   due(clock, from, options = {}) {
@@ -464,7 +495,7 @@ class Door {
   }
 
   /**
-   * @param {string} date
+   * @param {import('./index').Moment} date
    * @param {number} days
    */
   workingDays(date, days) {
@@ -569,6 +600,11 @@ class Door {
     this.#letGo();
   }
 
+  // An older browser has no such symbol, and cannot run `using` either.
+  [Symbol.dispose]() {
+    this.close();
+  }
+
   #letGo() {
     if (this.#number !== 0 || this.#waiting > 0)
       return;
@@ -593,7 +629,7 @@ function filesRequest(verb, files, options) {
     refuse('unknown-key', `there is no option '${taken}'`);
   // `on: null` asks for an answer without a date.
   const dated = Reflect.get(options, 'on') === null ? {} : {today: today()};
-  return write({...own, ...dated, ...options});
+  return write(withDates({...own, ...dated, ...options}));
 }
 
 /** @param {readonly {data: Uint8Array}[]} files */
@@ -624,6 +660,14 @@ function currentTime() {
   return `${lastTime.text}${String(time - second * 1000).padStart(3, '0')}Z`;
 }
 
+/**
+ * The date in London. Some browsers that share this file have no Temporal.
+ * @param {number} milliseconds
+ */
+function formatDate(milliseconds) {
+  return new Intl.DateTimeFormat('sv-SE', {timeZone: 'Europe/London'}).format(milliseconds);
+}
+
 let lastDate = {hour: NaN, day: ''};
 
 /** The date in England, wherever the server is. Formatting is slow, and the date only changes on the hour. */
@@ -631,7 +675,7 @@ function today() {
   const time = Date.now();
   const hour = Math.floor(time / 3600000);
   if (hour !== lastDate.hour)
-    lastDate = {hour, day: new Intl.DateTimeFormat('sv-SE', {timeZone: 'Europe/London'}).format(time)};
+    lastDate = {hour, day: formatDate(time)};
   return lastDate.day;
 }
 
@@ -659,4 +703,4 @@ function open(options = {}) {
   return new Door(checkOptions(options, ['packs']).packs);
 }
 
-module.exports = {LIST_DUE, answerBy, checkObject, checkOptions, checkText, currentTime, isPlain, membersOf, open, openForRecords, parse, refuse, typeOf, write, Door, SafeguardError};
+module.exports = {LIST_DUE, answerBy, checkObject, checkOptions, checkText, currentTime, dateOf, isPlain, membersOf, open, openForRecords, parse, refuse, typeOf, write, Door, SafeguardError};

@@ -1,6 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node */
-/* global globalThis */
 'use strict';
 // Everything that is due in a set of records.
 const {checkOptions, refuse, typeOf} = require('./door.cjs');

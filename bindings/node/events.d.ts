@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // Checks the fields given to add(). Keep the rules the same as in Python's mypy_plugin.py.
+import type {Moment} from './index.js';
 
 /** Makes TypeScript infer 'yes' rather than string. */
 export type LiteralFields = Readonly<Record<string, '' | 0>>;
@@ -40,7 +41,8 @@ type Fits<Wanted, Value> =
     ? Wanted extends 'text' | 'list' | 'date' ? true : IsPattern<Value> extends true ? true : TextFits<Wanted, Id<Value>>
   : Value extends boolean ? Wanted extends [infer Choice] ? 'true' extends Choice ? true : false : false
   : Value extends number | bigint ? NumberFits<Wanted, `${Value}`>
-  : Value extends Date ? Wanted extends 'date' | 'text' ? true : false
+  : Value extends Exclude<Moment, string> ? Wanted extends 'date' | 'text' ? true : false
+  : Value extends Temporal.Duration | Temporal.PlainTime ? Wanted extends 'date' ? false : true
   : Value extends readonly unknown[] ? Wanted extends 'list' ? true : false
   : true;
 

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node */
 'use strict';
 // Reads the files of a list. The library chooses them. A browser does not load this file.
 // @ts-ignore: the package does not depend on Node.js's type definitions.

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node */
 'use strict';
 // The classes of a result. They ask the library for each detail when it is first read.
 const {parse} = require('./door.cjs');

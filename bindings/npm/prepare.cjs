@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node */
 'use strict';
 // Builds the files that the top-level package.json lists. npm runs this for `npm pack` and for an install from git.
 const {spawnSync} = require('child_process');
@@ -33,7 +32,7 @@ function findMissing() {
   const hasHeader = name => succeeds(`echo '#include <${name}>' | ${COMPILER} $CPPFLAGS $CFLAGS -E -`);
 
   return [
-    {name: 'a C compiler', debian: 'gcc libc6-dev', found: hasHeader('stdio.h')},
+    {name: 'GCC 16, or Clang 22 named in CC', debian: 'clang-22 libc6-dev', found: hasHeader('stdio.h')},
     {name: 'Meson', debian: 'meson', found: succeeds('meson --version')},
     {name: 'Ninja', debian: 'ninja-build', found: succeeds(`${process.env.NINJA || 'ninja'} --version`)},
     {name: 'pkg-config', debian: 'pkg-config', found: succeeds(`${PKG_CONFIG} --version`)},
@@ -43,11 +42,6 @@ function findMissing() {
     {name: 'the headers of libzip 1.7 or later', debian: 'libzip-dev', found: hasLibrary('libzip >= 1.7')},
     {name: 'the headers of libxlsxwriter', debian: 'libxlsxwriter-dev', found: hasLibrary('xlsxwriter')},
     {name: 'the headers of libcsv', debian: 'libcsv-dev', found: hasHeader('csv.h')},
-    {
-      name: 'the headers of Node.js',
-      debian: 'libnode-dev',
-      found: fs.existsSync(path.resolve(process.execPath, '../../include/node/node_api.h')),
-    },
     {
       name: 'the time zone database',
       debian: 'tzdata',

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node */
 // A concern: add a note, check what it suggests, and print what to do.
 import {Area} from 'libsafeguard';
 

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node */
 // An escalation: print its stage and the steps that can be recorded next.
 import {Area} from 'libsafeguard';
 

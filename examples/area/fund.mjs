@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node */
 // A fund: print this financial year's income, expenditure and balance.
 import {Area} from 'libsafeguard';
 

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node */
 // An incident and its review: correct a date, save and load the record, and print what is due.
 import {Area} from 'libsafeguard';
 

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node */
 // A meeting and a vote, under the local rules in ours.yaml.
 import {Area} from 'libsafeguard';
 

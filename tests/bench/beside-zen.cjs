@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node */
 'use strict';
 // The part of beside-zen.py that runs in Node.js. It reads a job as JSON, and prints seconds of CPU time.
 const assert = require('node:assert/strict');

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node */
 'use strict';
 // The part of instructions.py that runs in Node.js. Only the second round is counted, between the two marks.
 const {readFileSync} = require('node:fs');

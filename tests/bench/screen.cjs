@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node */
 'use strict';
 // The part of screen.py that runs in Node.js. It reads stored records, and prints seconds of CPU time for each view.
 const {readFileSync} = require('node:fs');

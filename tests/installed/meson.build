@@ -2,6 +2,7 @@
 # What an installation leaves works by itself: compiled against by pkg-config, imported by Python and
 # GJS, asked on the command line.
 if get_option('introspection')
+  hardening_level = get_option('optimization') == '0' ? 'unoptimised' : 'full'
   test('installed', find_program('check.sh'),
     args: [
       meson.project_source_root(),
@@ -10,6 +11,7 @@ if get_option('introspection')
       get_option('libdir'),
       get_option('datadir'),
       python.full_path(),
+      not hardened ? 'none' : hardening_level,
     ],
     suite: 'installed',
     is_parallel: false,

@@ -239,7 +239,7 @@ await test('`new` gives a working object or throws', () => {
     const made = Object.keys(imports.overrides.SafeguardSignatures.CLASSES).filter(name => {
         try {
             return new Safeguard[name]();
-        } catch (_error) {
+        } catch {
             return false;
         }
     });

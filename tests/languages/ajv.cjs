@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node */
 'use strict';
 // The schemas work in Ajv with the setting that the manual gives. The argument is the package's folder.
 const assert = require('node:assert/strict');

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node */
 'use strict';
 // Areas, records and results in Node.js. The argument is the folder of the package.
 const assert = require('node:assert/strict');

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node */
 // What is given wrongly is a SafeguardError with its code; amounts are BigInts; asking later holds nothing up.
 'use strict';
 const assert = require('node:assert/strict');

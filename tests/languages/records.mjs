@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node */
 // Runs the scripts of records in GJS or Node.js, and prints a JSON value for each step.
 // The arguments are the module, --texts if it takes packs as texts, the scripts and the packs.
 const isGjs = typeof ARGV !== 'undefined';

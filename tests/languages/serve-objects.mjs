@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node */
 // As serve.mjs, but as a program asks that has objects, on other threads.
 import {createInterface} from 'node:readline';
 

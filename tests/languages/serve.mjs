@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node */
 // Requests a line on standard input; each answer ends with a NUL. The arguments are the package and packs.
 import {createInterface} from 'node:readline';
 

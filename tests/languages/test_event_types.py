@@ -102,13 +102,13 @@ class EventTypesTest(unittest.TestCase):
             (self.folder / 'mypy.ini').write_text(f'[mypy]\nplugins = {plugin}\n', encoding='utf-8')
             self.check(['mypy', '--strict', f'--cache-dir={os.devnull}'], 'caller.py', PYTHON, write, *samples)
 
-    @unittest.skipUnless(shutil.which('tsc'), 'TypeScript is not installed')
+    @unittest.skipUnless('TSC' in os.environ, 'TypeScript is not installed')
     def test_typescript(self):
         for name in ('index.d.ts', 'events.d.ts'):
             shutil.copy(BINDINGS / 'node' / name, self.folder)
         for has_overlays, *samples in SETTINGS:
             start = TYPESCRIPT.replace('OPTIONS', '{packs: text}' if has_overlays else '{now: text}')
-            self.check(['tsc', '--strict', '--noEmit', '--target', 'es2022', '--lib', 'es2022', '--module', 'node16'],
+            self.check([os.environ['TSC'], '--strict', '--noEmit', '--lib', 'es2022', '--module', 'nodenext'],
                        'caller.ts', start, lambda event, fields: f'record.add({event!r}, {json.dumps(fields)});\n',
                        *samples)
 

@@ -6,6 +6,13 @@ const door = open({packs: ['ours.yaml']});
 const ruling: Ruling<LevelOfNeed> = door.assess('stockport', {present: new Set(['significant-harm'])}, {explain: true});
 const level: number | undefined = ruling.result.level?.number;
 const due: string | null = door.due('rapid review', new Date(), {policy: 'stockport'}).due;
+const next: string = door.workingDays(Temporal.Now.plainDateISO(), 1);
+door.assess('leeds', {date: Temporal.Now.zonedDateTimeISO()}, {at: Temporal.Now.instant(), on: Temporal.Now.plainDateTimeISO()});
+// @ts-expect-error: a duration is not a date
+door.workingDays(Temporal.Duration.from('P1D'), 1);
+{
+  using closing = open();
+}
 const text: string = door.answer('{}');
 const later: Promise<{pence: bigint}> = door.answerAsync({'safeguard-request': 1, verb: 'fund-shares', input: {pence: 1n}});
 

@@ -17,17 +17,17 @@ import used_declarations
 
 HERE = pathlib.Path(__file__).parent
 OLDER = HERE / 'older-files.txt'
-# Debian's modules, where another Node than Debian's is on the machine.
-ENVIRONMENT = {**os.environ, 'NODE_PATH': '/usr/share/nodejs'}
 FLAKE8 = ['flake8', '--isolated', '--max-line-length=120']
 # Modules without types, such as gi, are taken as they are. With namespace packages, mypy would find the GI overrides
 # under two names and stop.
 MYPY = ['mypy', '--disallow-untyped-defs', '--disallow-incomplete-defs', '--ignore-missing-imports',
         '--no-namespace-packages', '--cache-dir=/dev/null']
-ESLINT = ['eslint', '--no-eslintrc', f'--config={HERE / "eslint.json"}', '--format=unix']
+ESLINT = [HERE / 'javascript/node_modules/.bin/eslint', f'--config={HERE / "javascript/eslint.config.mjs"}',
+          '--max-warnings=0', '--no-color']
 # Leaks are for valgrind and the sanitizers: cppcheck does not know who owns what an array takes.
-# Debian 12's cppcheck knows no standard after C11.
-CPPCHECK = ['cppcheck', '--quiet', '--std=c11', '--language=c', '--enable=warning,performance,portability',
+# It reads the newest standard that it knows, so ./run installs a version that knows C23.
+CPPCHECK = [os.environ.get('CPPCHECK', 'cppcheck'),
+            '--quiet', '--language=c', '--enable=warning,performance,portability',
             '--library=gtk', '--inline-suppr', '--template=gcc', '--error-exitcode=1', '-j2',
             '--suppress=memleak', '--suppress=leakNoVarFunctionCall', '--suppress=allocaCalled',
             '--suppress=assignmentInAssert', '-DSAFEGUARD_COMPILATION', '-DG_GNUC_PRINTF(a,b)=',
@@ -79,8 +79,7 @@ def commands(root, language, names, cache):
 def complaints(root, language, names, cache):
     for command, checked, folder in commands(root, language, names, cache):
         if checked:
-            done = subprocess.run([*command, *checked], cwd=folder, env=ENVIRONMENT, capture_output=True, text=True,
-                                  check=False)
+            done = subprocess.run([*command, *checked], cwd=folder, capture_output=True, text=True, check=False)
             if done.returncode:
                 yield done.stdout + done.stderr
 

@@ -11,6 +11,7 @@ import check_code_names
 import check_codes
 import check_constants
 import check_enums
+import check_digit_separators
 import check_file_jobs
 import check_floors
 import check_gir
@@ -359,6 +360,12 @@ class Limits(unittest.TestCase):
                     self.assertEqual(check_limits.check(pathlib.Path(folder), row) == [], right)
 
 
+class DigitSeparators(unittest.TestCase):
+    def test_only_a_number_in_code_counts(self):
+        text = """/* 1.15's rule */ char a = '0', *b = "1'0";\nint c = 1'000;\nint d = 0xFF'FF;\n"""
+        self.assertEqual(check_digit_separators.find_lines(text), [2, 3])
+
+
 class Linters(unittest.TestCase):
     def said_of(self, language, **texts):
         """What is said of files of which src/old is an older one."""
@@ -382,14 +389,14 @@ class Linters(unittest.TestCase):
         self.assertIn('src/new.py:1: error: Function is missing a type annotation', said)
         self.assertNotIn('tests/new.py', said)
 
-    @unittest.skipUnless(shutil.which('cppcheck'), 'cppcheck is not installed')
+    @unittest.skipUnless(shutil.which(check_linters.CPPCHECK[0]), 'cppcheck is not installed')
     def test_c(self):
         wrong = 'int f (void);\nint\nf (void)\n{\n  int a[2] = {0, 1};\n  return a[2];\n}\n'
         names, said = self.said_of('c', src__old_c=wrong, src__new_c=wrong)
         self.assertEqual(names, ['src/new.c'])
         self.assertIn("src/new.c:6:11: warning: Array 'a[2]' accessed at index 2", said)
 
-    @unittest.skipUnless(shutil.which('cppcheck'), 'cppcheck is not installed')
+    @unittest.skipUnless(shutil.which(check_linters.CPPCHECK[0]), 'cppcheck is not installed')
     def test_c_with_a_type_from_a_header(self):
         _, said = self.said_of(
             'c', include__size_h='#pragma once\n/* A } in a comment. */\n#define SAFEGUARD_SIZE \\\n  2\n',
@@ -398,13 +405,18 @@ class Linters(unittest.TestCase):
             src__new_c='#include "pair.h"\nint\nf (SafeguardPair pair)\n{\n  return pair.a[2];\n}\n')
         self.assertIn("src/new.c:5:16: warning: Array 'pair.a[2]' accessed at index 2", said)
 
-    @unittest.skipUnless(shutil.which('eslint'), 'eslint is not installed')
+    @unittest.skipUnless('build-cppcheck' in check_linters.CPPCHECK[0], "conda-forge's cppcheck is not installed")
+    def test_c23(self):
+        _, said = self.said_of('c', src__new_c='constexpr int N = 2;\nint\nf (void)\n{\n  int a[N] = {0, 1};\n'
+                                               '  return a[N];\n}\n')
+        self.assertIn("src/new.c:6:11: warning: Array 'a[2]' accessed at index 2", said)
+
+    @unittest.skipUnless(check_linters.ESLINT[0].exists(), 'eslint is not installed')
     def test_javascript(self):
         wrong = 'const a = await b ?? 1;\n'
         names, said = self.said_of('javascript', src__old_js=wrong, src__new_js=wrong)
         self.assertEqual(names, ['src/new.js'])
-        self.assertIn("src/new.js:1:7: 'a' is assigned a value but never used.", said)
-        self.assertIn("'b' is not defined.", said)
+        self.assertRegex(said, r'src/new.js\n +1:7 .* no-unused-vars\n +1:17 .* no-undef\n')
 
 
 if __name__ == '__main__':

@@ -32,15 +32,8 @@ lib=$root/usr/lib/$(dpkg-architecture -qDEB_HOST_MULTIARCH)
 sed -i "s|^prefix=.*|prefix=$root/usr|" "$lib/pkgconfig/safeguard-1.pc"
 export LD_LIBRARY_PATH="$lib" PKG_CONFIG_PATH="$lib/pkgconfig"
 
-# The CMake project that the manual prints.
-mkdir "$root/cmake"
-cd "$root/cmake"
-awk '/^```/ { inside = $0 == "```cmake"; next } inside' "$source/doc/installing.md" >CMakeLists.txt
-cp "$source/examples/c/concern.c" case-system.c
-cmake -G Ninja -B build
-cmake --build build
-build/case-system >said.txt
-grep -q "^Tell children's social care today" said.txt
+sh "$source/tests/installed/cmake.sh" "$source" "$root/usr"
+python3 "$source/tests/installed/hardening.py" "$root/usr"
 
 cd "$source/tests/languages"
 PYTHONPATH=$root/usr/lib/python3/dist-packages SAFEGUARD_PAGES='dotnet.md java.md javascript.md#in-node' \

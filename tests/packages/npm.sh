@@ -14,10 +14,11 @@ export npm_config_cache="$root/cache" npm_config_offline=true npm_config_audit=f
 try_package() {
   cd "$(mktemp -d "$root/a project.XXXXXX")"
   echo '{}' >package.json
-  npm install "$1"
+  npm install --allow-git=root "$1"
+  python3 "$source/tests/installed/hardening.py" --unoptimised node_modules/libsafeguard
   cp "$source/tests/packages/use-npm.mjs" "$source/tests/languages/types.mts" .
   env -i "$(command -v node)" use-npm.mjs "$source/bindings/node"
-  tsc --strict --noEmit --skipLibCheck --target es2022 --lib es2022 --module node16 types.mts
+  "$source/tests/lint/javascript/node_modules/.bin/tsc" --strict --noEmit --skipLibCheck --target es2022 --lib es2022 --module node16 types.mts
 }
 
 # An optimised build would take several minutes longer.

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node */
 // Checks the npm package from inside a project that has installed it. The argument is the folder bindings/node.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';

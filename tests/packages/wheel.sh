@@ -11,6 +11,7 @@ cd "$root"
 
 /usr/bin/python3 -m venv --system-site-packages venv
 venv/bin/pip install --quiet --disable-pip-version-check --no-index --no-build-isolation "$origin"
+python3 "$source/tests/installed/hardening.py" venv
 env -i PATH=/usr/bin:/bin venv/bin/python "$source/examples/python/concern.py" >said.txt
 grep -q "^Tell children's social care today" said.txt
 [ "$(env -i PATH=/usr/bin:/bin venv/bin/safeguard working-days 2026-01-05 5)" = '2026-01-12  Mon 12 Jan 2026' ]

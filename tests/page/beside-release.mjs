@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // Compares the time to the first answer with an earlier release:
 //
 //   node beside-release.mjs safeguard.html EARLIER.html [RUNS]

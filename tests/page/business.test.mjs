@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // The record screen, for the kinds that have no code of their own. Today is Thursday 24 December 2026.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // A council's own files, and files that are none.
 import assert from 'node:assert/strict';
 import {readFile, utimes} from 'node:fs/promises';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node */
 import {readFileSync} from 'node:fs';
 
 /** A census of so many children: the example's ten, again and again with ids of their own. Three in ten are overdue. */

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // A case over several days, as a school and as children's social care keep it.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // A concern is saved, opened again and continued. The first visit is on Thursday 24 December 2026.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';

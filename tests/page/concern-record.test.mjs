@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // Once a concern has been saved or opened, its events stay as they are, and changes come after them.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';

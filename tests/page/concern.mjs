@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // What the tests of the concern screen share.
 import {answered, press, saved} from './browser.mjs';
 

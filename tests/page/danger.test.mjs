@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // Immediate danger is told on every screen, wherever it was ticked or typed.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // Work that is typed up on Sunday 3 January 2027, some weeks after it happened. The command must agree with each saved file, both
 // then and at the date of the work.
 import assert from 'node:assert/strict';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node */
 // Days as people type them, read beside today.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';

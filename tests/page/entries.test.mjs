@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // A record's entries, and its copies, show what people entered.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // The page for those who use a keyboard, a small screen, paper, an old copy or an old browser.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // How to fill in a screen, by its address.
 import {leaveAndReturn, press, type} from './browser.mjs';
 

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // The page shows the next deadline, asks only what can be answered, and prints only what its reader should see.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';

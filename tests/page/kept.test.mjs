@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // Nothing is sent or kept, and what somebody typed is shown as text.
 import assert from 'node:assert/strict';
 import {readFile} from 'node:fs/promises';

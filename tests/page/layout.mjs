@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // Checks that a screen can be read at each width, and saves its screenshots in build-log/screenshots.
 import assert from 'node:assert/strict';
 import {join} from 'node:path';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // Every screen can be read on a phone, a tablet and a desktop. start-layout.test.mjs has the start page.
 import assert from 'node:assert/strict';
 import {readFileSync} from 'node:fs';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // The lists of a caseload: who works with whom, what is wrong in the files, and the children behind a measure.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';

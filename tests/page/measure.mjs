@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // How long somebody waits for the page in SAFEGUARD_PAGE, opened from disk in Chromium: the middle one of several times.
 import {readFile} from 'node:fs/promises';
 import {gzipSync} from 'node:zlib';

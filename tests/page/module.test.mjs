@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // What only the page with the module inside has: its size, its licences, and the worker that reads files.
 import assert from 'node:assert/strict';
 import {readFile} from 'node:fs/promises';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // One child's answers are never used for the next child, and are not lost without a warning.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';

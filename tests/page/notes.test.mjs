@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // A note only suggests facts, and a person confirms or rejects them.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // A tab that is left open keeps up with the time, and so do its printouts and copies.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';

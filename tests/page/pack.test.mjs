@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // A policy officer makes the pack of an invented document by clicking and typing.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';

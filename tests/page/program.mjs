@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node */
 // The command and the library in place of the WebAssembly module: SAFEGUARD names the one, SAFEGUARD_LIBRARY the other, if it
 // is not beside it in the build.
 import {execFile, spawn} from 'node:child_process';

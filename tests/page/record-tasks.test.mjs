@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // A record shows each task once, and a list's files follow its filter.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';

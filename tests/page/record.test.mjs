@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // What is copied, printed and saved is what was entered, and means the same later.
 import assert from 'node:assert/strict';
 import {readFile} from 'node:fs/promises';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // What all record screens share: Back, errors, corrections, saved files, and the list of what is due across records.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node */
 // Runs the tests of safeguard.html, in Chromium:
 //
 //   npm ci                                       in bindings/javascript/page, once

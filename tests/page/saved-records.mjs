@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // Saved records of the main kinds, each with open work on 24 December 2026.
 import {answered} from './browser.mjs';
 

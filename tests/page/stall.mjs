@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // On a busy machine, Chromium 156 very occasionally stops drawing a page while its scripts keep running. Playwright waits for a
 // frame before each click, so the test times out. Only loading another page is known to end this.
 import {setTimeout as sleep} from 'node:timers/promises';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {launch} from './browser.mjs';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // The part of layout.test.mjs that is quick enough for CI.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';

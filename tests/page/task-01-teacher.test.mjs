@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 import assert from 'node:assert/strict';
 import {after, before} from 'node:test';
 import {answered, chooseArea, press, saved, start, type} from './browser.mjs';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // Due dates after a referral. Today is Thursday 24 December 2026. 25 and 28 December and 1 January are bank holidays.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';

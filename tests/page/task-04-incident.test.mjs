@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // A serious incident over Christmas. 25 and 28 December 2026 and 1 January 2027 are bank holidays, so the working days after
 // 22 December are 23, 24, 29, 30 and 31 December, then 4 to 8, 11 to 15, 18 and 19 January.
 import assert from 'node:assert/strict';

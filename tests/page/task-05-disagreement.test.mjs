@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // A school disagrees with social care. Today is Thursday 24 December 2026. 25 and 28 December and 1 January are bank holidays.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // Was the executive quorate, and did the budget pass? The expected answers follow from the model arrangements: all 3
 // partners attend, all 3 agree, and the lead safeguarding partners sign the budget off or take a disagreement.
 import assert from 'node:assert/strict';

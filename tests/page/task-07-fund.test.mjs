@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // A business manager wants to know what is left in the budget.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // A business manager finds out what is overdue, and drafts the yearly report from the same files. It is 24 December 2026.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';

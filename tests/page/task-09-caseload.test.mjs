@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // An analyst saves the overdue list from a census, and looks at the trend.
 import assert from 'node:assert/strict';
 import {after, before} from 'node:test';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // A business manager makes the partnership's own rules, and saves a copy of the page for the intranet.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';

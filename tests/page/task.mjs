@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // Runs a user's whole task on a phone and on a desktop. Set SAFEGUARD_SCREENSHOTS to a folder to keep a picture of each screen.
 import assert from 'node:assert/strict';
 import {mkdirSync, readFileSync} from 'node:fs';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node */
 // examples/tracker, as its users meet it.
 import assert from 'node:assert/strict';
 import {spawn} from 'node:child_process';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // A task's buttons are about its own report or service, so an answer about one never clears another.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';

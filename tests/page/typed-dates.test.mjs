@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // "Today" means the day on which it was typed, however long the tab stays open.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // The page says what the library answers to the same record, and decides nothing.
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // The page saves the workbook of the command.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';

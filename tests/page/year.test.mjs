@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node, browser */
 // A business manager opens the office's files.
 import assert from 'node:assert/strict';
 import {readFileSync, readdirSync} from 'node:fs';

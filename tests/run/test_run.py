@@ -193,7 +193,7 @@ class RunTest(unittest.TestCase):
 
     def test_the_short_suite_installs_no_server_or_browser(self):
         self.call('./run test')
-        large = {'chromium', 'postgresql-plpython3-15', 'default-jdk-headless', 'mono-runtime', 'npm', 'gi-docgen'}
+        large = {'chromium', 'postgresql-plpython3-15', 'default-jdk-headless', 'mono-runtime', 'gi-docgen'}
         self.assertEqual(large & {path.name for path in self.installed.iterdir()}, set())
         self.call('./run test-all')
         self.assertLessEqual(large, {path.name for path in self.installed.iterdir()})

@@ -19,6 +19,10 @@ endforeach
 # The tests that Meson cannot declare, each with the tool that it lacks.
 undeclared_tests = {}
 
+# ./run installs these from npm. The package's types need the latest TypeScript.
+javascript_tools = meson.project_source_root() / 'tests/lint/javascript/node_modules/.bin'
+tsc = find_program(javascript_tools / 'tsc', 'tsc', version: '>= 7', required: false)
+
 gjs = find_program('gjs', required: false)
 # Whether the tests that compare several languages can include these two.
 tests_pygobject_and_gjs = get_option('introspection') and gjs.found() and 'gi' not in missing_tools

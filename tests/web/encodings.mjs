@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node */
 // Reads a census in several encodings, using the module that the argument names.
 import assert from 'node:assert/strict';
 import {readFileSync} from 'node:fs';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node */
 // How large the package for pages is, and how much time of the processor its answers take: measure.mjs FOLDER
 import {readFile} from 'node:fs/promises';
 import {join, resolve} from 'node:path';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node */
 // What the package for pages does otherwise than that for Node.js, whose door it has: opening, packs, and how it ends.
 import assert from 'node:assert/strict';
 import {readFile} from 'node:fs/promises';

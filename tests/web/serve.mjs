@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node */
 // Requests a line on standard input; each answer ends with a NUL. The arguments are the module and packs.
 import {readFile} from 'node:fs/promises';
 import {basename} from 'node:path';

@@ -22,7 +22,8 @@ CHROMIUM = shutil.which('chromium')
 # It looks for nothing outside of the machine; root has no sandbox.
 QUIET = ['--headless', '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking',
          '--disable-component-update', '--disable-sync', *(['--no-sandbox'] if os.geteuid() == 0 else [])]
-STRICT = ['tsc', '--strict', '--noEmit', '--skipLibCheck', '--target', 'es2022', '--lib', 'es2022,dom,dom.iterable',
+TSC = pathlib.Path(__file__).parents[1] / 'lint/javascript/node_modules/.bin/tsc'
+STRICT = [TSC, '--strict', '--noEmit', '--skipLibCheck', '--target', 'es2022', '--lib', 'es2022,dom,dom.iterable',
           '--module', 'node16']
 PACK = next(path for path in doors.PACKS if path.endswith('made-up-town-2019.yaml'))
 

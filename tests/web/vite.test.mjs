@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node */
 // The package in SAFEGUARD_WEB as doc/javascript.md gives it to a developer: packed, installed, and used in Vite.
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env node */
 // Makes safeguard.html, one file that works from disk:
 //
 //   npm ci

@@ -1,6 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
-/* global globalThis */
 // The functions of safeguard-plain.h in WebAssembly, as the addon for Node.js has them.
 import createModule from './safeguard-web.mjs';
 

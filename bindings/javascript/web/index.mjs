@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 /* global LIBRARY_VERSION */
 import {Area as SharedArea, AreaRecord} from '../../node/area.cjs';
 import {answerBy, checkObject, checkOptions, refuse, Door as SharedDoor, SafeguardError} from '../../node/door.cjs';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The same with all that it takes in one file, for a page that is one file itself.
 import wasm from './packed.txt';
 import worker from './worker.txt';

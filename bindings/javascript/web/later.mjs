@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The same functions in a worker, so that a page goes on meanwhile. The first question starts it.
 import * as engine from './engine.mjs';
 

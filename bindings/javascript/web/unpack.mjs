@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // Compiles a copy of the module that is kept inside a script or a page.
 
 /** @param {string} base64 */

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env worker */
 // Answers what later.mjs asks, one question after the other.
 import * as engine from './engine.mjs';
 

@@ -3,7 +3,7 @@
 skipped = {}
 foreach tool, missing : missing_tools
   # Only ./run test-all installs the other parts.
-  is_usual = missing['part'] in ['languages', 'node', 'testing']
+  is_usual = missing['part'] in ['languages', 'testing']
   # This names the tool in the results, even if tests only skip some of their cases without it.
   test('needs-' + tool, skip, args: tool, suite: ['tools', is_usual ? [] : 'extended'])
   skipped += {tool: ['needs-' + tool] + missing['scripts']}

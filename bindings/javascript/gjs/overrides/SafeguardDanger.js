@@ -129,7 +129,7 @@ function askAboutEvent(record, event, fill) {
     try {
         fill(record, {events: [event]});
         return null;
-    } catch (_error) {
+    } catch {
         return askRecord(record, nameEvent(event)) ?? searchEvent(event);
     }
 }

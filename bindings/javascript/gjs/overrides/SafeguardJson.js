@@ -2,7 +2,6 @@
 // toJSON(), without which JSON.stringify() writes {} for every object of the library.
 
 /* exported adapt */
-/* global console */
 const {GLib, GObject} = imports.gi;
 
 // A class with such a method has rules, not values.

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The answer in one line: at the bottom edge of a small screen, and for a screen reader.
 import {urgency} from './answer.js';
 import {element} from './elements.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The search box for a council. The answer is always the council that the box shows, or '' while it shows none.
 import {idOf} from './choice.js';
 import {clicksIn} from './clicks.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The question that chooses a council, and the library's search behind it.
 
 export {areaSettled} from './area-field.js';

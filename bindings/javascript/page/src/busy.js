@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // Marks an answer as out of date while the library works out a new one.
 import {element} from './elements.js';
 

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 import {element, paragraph, button} from './elements.js';
 import {faultsOf} from './caseload-rows.js';
 import {count, longTable, saveSheet} from './long-table.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 import {button, element} from './elements.js';
 import {dayInWords} from './days.js';
 import {count, longTable, saveSheet} from './long-table.js';

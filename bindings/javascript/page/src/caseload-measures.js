@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 import {element, button} from './elements.js';
 import {dayInWords} from './days.js';
 import {countedOf} from './caseload-rows.js';

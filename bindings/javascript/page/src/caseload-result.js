@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 import {element, paragraph, button, details} from './elements.js';
 import {dayInWords, londonTime} from './days.js';
 import {rowsOf} from './caseload-rows.js';

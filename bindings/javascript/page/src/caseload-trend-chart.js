@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // A line chart of one measure by month. Its width is in percentages, so that its text keeps its size on a phone.
 
 /** @typedef {{month: string, value: number | null, isPart: boolean, isUnknown: boolean}} Point */

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // Each measure and count by month, one at a time, as a chart and a table.
 import {laterSaver} from './caseload-save.js';
 import {trendChart} from './caseload-trend-chart.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 
 // No click takes longer. A list that opens may never report that the button was released.
 const LONGEST_CLICK = 600;

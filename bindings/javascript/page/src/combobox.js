@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // A text box with a list of suggestions, following the ARIA combobox pattern. Nothing is selected until the user selects it.
 import {element} from './elements.js';
 

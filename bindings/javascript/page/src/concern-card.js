@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The answer to a concern.
 import {answerCard, contactText, fact} from './answer.js';
 import {element, paragraph} from './elements.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // What a concern's record already has, for the screen that adds a report to it.
 import {dayInWords} from './days.js';
 import {element} from './elements.js';

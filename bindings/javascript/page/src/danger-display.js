@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The 999 line and the red card, on every screen.
 import {dangerCard} from './answer.js';
 import {mostCertain} from './danger.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 
 /**
  * An element with its attributes, listeners and children. Texts become text nodes: nothing that somebody typed is markup.

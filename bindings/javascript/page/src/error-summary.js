@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The list of errors at the top of a screen.
 import {byId, element} from './elements.js';
 

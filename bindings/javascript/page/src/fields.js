@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 import {areaField} from './area-field.js';
 import {element, details, keepInPlace} from './elements.js';
 import {choice, idOf, showChoice} from './choice.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // Reads a file by the rule of the library's safeguard_encoding_to_utf8(), for text that the page parses itself.
 
 // How a UTF-8 character looks in Windows-1252, which has one character for each byte.

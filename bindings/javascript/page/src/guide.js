@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // A screen that looks something up in an area's rules, with the answer beside the questions.
 import {answerPointer} from './answer-pointer.js';
 import {areaSettled} from './area.js';

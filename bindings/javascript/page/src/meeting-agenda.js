@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The agenda for a group's next meeting, from this record and any others that the user chooses.
 import {details, element, paragraph} from './elements.js';
 import {showErrors} from './error-summary.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The answer about a meeting: one card for the quorum, and one for each vote.
 import {caveatOf, stepList, urgency} from './answer.js';
 import {dayInWords} from './days.js';

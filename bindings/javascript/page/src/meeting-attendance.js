@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The attendance list of a meeting. A tick changes the record at once.
 import {idOf} from './choice.js';
 import {button, element} from './elements.js';

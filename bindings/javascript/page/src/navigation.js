@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The browser's history and the Back link. The history has only the names of screens, never an answer.
 
 /** @typedef {{previous: string | null, isForm: boolean, isAnswer?: boolean}} Entry `previous` is null if the app was opened here */

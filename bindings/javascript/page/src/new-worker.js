@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 
 /** @type {Window & {safeguardSpareWorker?: {worker: Worker, address: string}}} */
 const page = window;

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // Reads a saved file, and finds the screen that it belongs to.
 import {textOf} from './file-text.js';
 import {AreaRecord, Rejected} from './records/area-record.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // A question about a document, as the library asks it, with "The document does not say" beside it.
 import {choice, idOf} from './choice.js';
 import {element} from './elements.js';

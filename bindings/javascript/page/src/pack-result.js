@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The end of the questions about a document: the pack, what to do with it, and all that was answered.
 import {button, element, paragraph} from './elements.js';
 import {showErrors} from './error-summary.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // Keeps one child's answers from being used for the next child.
 import {dangerIn, findDanger, mostCertain} from './danger.js';
 import {button, element, paragraph} from './elements.js';

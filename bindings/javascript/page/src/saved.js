@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The file in which somebody keeps a screen, to go on later.
 import {upgradeAnswers} from './concern-answers.js';
 import {fixedDay} from './days.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // Runs in browsers that understand nothing else here, so it is written as they were.
 (function () {
   var starting = document.getElementById('starting');

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The facts that a note suggests, each with a question that confirms or rejects it.
 import {choice, idOf, showChoice} from './choice.js';
 import {SUGGESTION} from './concern-answers.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // Tracks the answers that would be lost if the tab were closed.
 
 /** @typedef {import('./types').Answers} Answers */

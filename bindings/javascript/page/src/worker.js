@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env worker */
 // The only file that knows the WebAssembly module.
 import {LIST_DUE} from '../../../node/door.cjs';
 import {parts} from '../../web/engine.mjs';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The forms of a disagreement: raising it, and each step afterwards.
 import {dangerIn} from '../danger.js';
 import {paragraph} from '../elements.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The stages of a disagreement, and what was written at each.
 import {dayInWords} from '../days.js';
 import {button, element, paragraph} from '../elements.js';

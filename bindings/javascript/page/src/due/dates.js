@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The list of due dates.
 import {dayInWords} from '../days.js';
 import {details, element, paragraph} from '../elements.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // Asks what happened and when. An event starts a record. A single timescale is answered here, without one.
 import {answerCard} from '../answer.js';
 import {areaQuestion, areaSettled} from '../area.js';

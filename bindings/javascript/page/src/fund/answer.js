@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // What is left in a fund: the main figures, the library's summary, and anything to check.
 import {caveatOf, fact} from '../answer.js';
 import {button, element, paragraph} from '../elements.js';

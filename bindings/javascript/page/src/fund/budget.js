@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The table of budget, spending, forecast and variance, with the notes on its forecasts.
 import {element, paragraph} from '../elements.js';
 import {titledTable} from './tables.js';

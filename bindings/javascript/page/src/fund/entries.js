@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // A fund's single entries. The library refers to an earlier entry by its id, and people choose it by its date and amount.
 import {dayInWords} from '../days.js';
 import {button, element} from '../elements.js';

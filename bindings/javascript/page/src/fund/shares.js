@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // Next year's shares. A proposal can be tried any number of times before it is added to the record.
 import {markOutOfDate} from '../busy.js';
 import {button, element, paragraph} from '../elements.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // Starts a fund record from a spreadsheet. A record has no guesses, so the library's questions must be answered first.
 import {markOutOfDate} from '../busy.js';
 import {details, element, paragraph} from '../elements.js';

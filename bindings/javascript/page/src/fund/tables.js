@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // A fund's tables. A chart is a table with a bar under each row, so that it fits a phone and every figure can be read out.
 import {dayInWords} from '../days.js';
 import {element} from '../elements.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The two forms that take a whole year's figures. People enter totals, and the record gets an entry for each total that changed.
 import {dayInWords} from '../days.js';
 import {paragraph} from '../elements.js';

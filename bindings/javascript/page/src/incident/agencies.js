@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The agencies that were asked for information, and their replies.
 import {dayInWords} from '../days.js';
 import {button, element, paragraph} from '../elements.js';

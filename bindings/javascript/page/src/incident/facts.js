@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // What is known about an incident: the first form, and the questions that are still open.
 import {button, element} from '../elements.js';
 import {Rejected} from '../records/area-record.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // Choosing, listing and removing the business unit's files.
 import {button, details, element} from '../elements.js';
 import {office} from './office.js';

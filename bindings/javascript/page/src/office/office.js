@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The business unit's open files and answers. The year and report screens share them until the files or the tab are closed.
 import {textOf} from '../file-text.js';
 import {MB, ending, refusal} from '../files.js';

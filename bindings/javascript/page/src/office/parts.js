@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // Small parts of the year and report screens.
 import {element} from '../elements.js';
 

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // Shows the library's web page of the report inside this page. Only known elements are rebuilt, so it cannot bring scripts or styles.
 import {element} from '../elements.js';
 import {region} from '../long-table.js';
@@ -39,7 +38,7 @@ export function preview(html) {
     if (tag === 'footer' || tag === 'script' || tag === 'style')
       return [];
     const children = [...source.childNodes].flatMap(copy);
-    const heading = HEADINGS[/** @type {keyof HEADINGS} */ (tag)];
+    const heading = HEADINGS[/** @type {keyof typeof HEADINGS} */ (tag)];
     if (heading)
       return [element(/** @type {'h3'} */ (heading), {id: source.id ? PREFIX + source.id : null, tabindex: -1}, ...children)];
     if (!COPIED.has(tag))

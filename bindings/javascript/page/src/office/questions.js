@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The library's questions about the files, and the answers that have been given.
 import {choice} from '../choice.js';
 import {button, details, element, paragraph} from '../elements.js';

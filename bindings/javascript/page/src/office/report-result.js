@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // What the yearly report still needs, and what to check before it is published.
 import {button, details, element, paragraph} from '../elements.js';
 import {office} from './office.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // What the year and report screens share: they open files, ask the library, and show its answer or its error.
 import {areaQuestion} from '../area.js';
 import {markOutOfDate} from '../busy.js';

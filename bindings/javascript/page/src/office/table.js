@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The year's tables, and the lists behind its key figures.
 import {dayInWords} from '../days.js';
 import {element, paragraph} from '../elements.js';
@@ -48,7 +47,7 @@ function titledTable({title, columns, rows}, id, className, adjust = cells => ce
  * @param {string} id of the heading
  */
 export function fullTable(table, id) {
-  const hidden = HIDDEN[/** @type {keyof HIDDEN} */ (table.id)] ?? [];
+  const hidden = HIDDEN[/** @type {keyof typeof HIDDEN} */ (table.id)] ?? [];
   return titledTable({...table, columns: table.columns.filter(column => !hidden.includes(column.id))}, id, 'sg-faults');
 }
 
@@ -59,7 +58,7 @@ export function fullTable(table, id) {
 export function figureList(figure, table) {
   const rows = figure.rows.map(position => table.rows[position]);
   const isFilled = (/** @type {string} */ id) => rows.some(row => row[id] !== null);
-  const columns = BRIEF[/** @type {keyof BRIEF} */ (table.id)].filter((id, index) => index === 0 || isFilled(id))
+  const columns = BRIEF[/** @type {keyof typeof BRIEF} */ (table.id)].filter((id, index) => index === 0 || isFilled(id))
     .flatMap(id => table.columns.filter(column => column.id === id));
   const title = `${figure.title}${figure.provisional ? ' (provisional)' : ''}`;
   return titledTable({id: table.id, title, columns, rows}, figure.id, 'sg-office__brief', ([first, ...rest], row) =>

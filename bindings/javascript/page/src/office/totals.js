@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // Asks for finance's totals, which the library checks the report's money against.
 import {button, element, paragraph} from '../elements.js';
 import {office} from './office.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The library's overview of the year: urgent matters, three key figures, and the list behind each.
 import {details, element, paragraph} from '../elements.js';
 import {count} from '../long-table.js';

@@ -80,8 +80,6 @@ async function ask(library, verb, request) {
   return answer;
 }
 
-// The linter takes all private methods for one.
-/* eslint-disable no-dupe-class-members */
 /** A record of any kind. It never changes: adding an event returns a new record. */
 export class AreaRecord {
   #library;

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // Corrects the area of a record.
 import {areaQuestion, areaSettled} from '../area.js';
 import {markOutOfDate} from '../busy.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // A record's checklist. The open steps come first, and the others are folded away.
 import {contactText} from '../answer.js';
 import {dayInWords} from '../days.js';

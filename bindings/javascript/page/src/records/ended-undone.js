@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The urgent or statutory tasks that ended without being done, each with a button that reopens it.
 import {element} from '../elements.js';
 import {itemButton} from './checklist.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The first page of a record: the area, a reference and the author.
 import {areaQuestion, areaSettled} from '../area.js';
 import {markOutOfDate} from '../busy.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // Sections that any record screen can use.
 import {button, element, paragraph} from '../elements.js';
 import {DOCX, saveBase64} from '../files.js';

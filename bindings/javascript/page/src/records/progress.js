@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // A record's status, and the event that completes advice with no event of its own.
 import {element} from '../elements.js';
 

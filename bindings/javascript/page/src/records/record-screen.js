@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The screen for a stored record of any kind. It has three pages: a new record, a form, and the record with its answer.
 // A file in ../screens says what is particular to one kind. `RecordScreen` in types.d.ts describes that.
 import {restsOn} from '../answer.js';

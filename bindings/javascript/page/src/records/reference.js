@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // Names a record that has no reference. Calendars identify a record by its name, so two cases must not share one.
 
 /** @type {WeakMap<import('../types').Answers, string>} */

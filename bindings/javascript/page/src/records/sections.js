@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // What the record screen shows for any kind of record. It all comes from the library.
 import {dayInWords} from '../days.js';
 import {element} from '../elements.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The events that can be added to a record: the likely ones first, and the rest by stage.
 import {button, details, element} from '../elements.js';
 import {isOpen, openItem, outcomesOf} from './checklist.js';

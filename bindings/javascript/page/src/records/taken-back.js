@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // What to ask once a note has been removed, erased, or corrected to say something else.
 import {paragraph} from '../elements.js';
 

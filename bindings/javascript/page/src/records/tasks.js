@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // Shows each of a record's tasks once: in the summary if that has it, and otherwise in the checklist below.
 import {answerCard} from '../answer.js';
 import {element} from '../elements.js';

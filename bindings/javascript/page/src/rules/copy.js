@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // Saves a copy of this page with a partnership's rules inside, and reads them when the copy is opened.
 import {byId, element} from '../elements.js';
 import {saveFile} from '../record.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The form that changes one rule.
 import {areaQuestion, areaSettled} from '../area.js';
 import {idOf} from '../choice.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The partnership's own rules that every screen is using.
 import {byId, element} from '../elements.js';
 import {describeError} from '../files.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The rules in use as the library reads them, for checking against the partnership's own documents.
 import {element, paragraph} from '../elements.js';
 

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // Every rule by subject, each with a link to change it.
 import {element} from '../elements.js';
 

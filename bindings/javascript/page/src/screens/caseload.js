@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 import {element, paragraph} from '../elements.js';
 import {markOutOfDate} from '../busy.js';
 import {result} from '../caseload-result.js';

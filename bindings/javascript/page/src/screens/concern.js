@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // A concern about a child: the questions, with the answer beside them. There is nothing to submit.
 import {answerPointer} from '../answer-pointer.js';
 import {restsOn, urgency} from '../answer.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // A professional disagreement, from a dispute record.
 import {answerCard} from '../answer.js';
 import {CHILD_FIRST, firstForm, openStep, schemas} from '../disagreement/forms.js';

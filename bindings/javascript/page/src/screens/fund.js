@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 import {button, details, element, paragraph} from '../elements.js';
 import {saveWorkbook} from '../files.js';
 import {answerOf, exceptionsOf, yearChooser} from '../fund/answer.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 import {caveatOf} from '../answer.js';
 import {button, details, element} from '../elements.js';
 import {nextAgendaOf} from '../meeting-agenda.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 import {cleanText} from '../danger.js';
 import {button, element, keepInPlace, paragraph} from '../elements.js';
 import {describeError} from '../files.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // One list of what is due across several saved records.
 import {markOutOfDate} from '../busy.js';
 import {clicksIn} from '../clicks.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // The draft of the yearly report, from the same files as the year screen.
 import {button, details, element, paragraph} from '../elements.js';
 import {makeField} from '../fields.js';

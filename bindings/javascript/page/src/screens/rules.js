@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // A partnership adopts the model, changes what differs, and saves a copy of the page with its rules.
 import {cleanText} from '../danger.js';
 import {button, details, element, paragraph} from '../elements.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // Finds an area's rules by a few words.
 import {areaQuestion} from '../area.js';
 import {cleanText} from '../danger.js';

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 import {element} from '../elements.js';
 import {savedFilesField} from '../records/saved-files-field.js';
 

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-/* eslint-env browser */
 // Overdue and upcoming work in the business unit's files.
 import {button, details, element} from '../elements.js';
 import {DOCX, saveBase64, saveWorkbook} from '../files.js';
