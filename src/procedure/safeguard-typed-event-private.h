@@ -63,7 +63,7 @@ typedef struct _SafeguardTypedEvent
   gboolean counts_children;
   const SafeguardNode *node;
   guint n_fields;
-  SafeguardTypedField fields[];
+  SafeguardTypedField fields[] __attribute__ ((counted_by (n_fields)));
 } SafeguardTypedEvent;
 
 /* Reads the `fields` of @node. Returns NULL if it logs an error. Free it with g_free(). */

@@ -226,7 +226,12 @@ safeguard_typed_event_read (const char *id,
   if (safeguard_node_as_choice (section, safeguard_pack_report_section_keys, log) >= 0)
     self->section = section->text;
   SAFEGUARD_NODE_FOREACH (field, fields)
-    read_field (&self->fields[self->n_fields++], field, log);
+    {
+      /* The count must include the field before it is used, because of counted_by. */
+      guint i = self->n_fields++;
+
+      read_field (&self->fields[i], field, log);
+    }
 
   return safeguard_issue_log_get_n_errors (log) == n_errors ? g_steal_pointer (&self) : NULL;
 }

@@ -37,7 +37,7 @@ typedef struct
     int year; /* as in SafeguardProseToken */
     SafeguardProseToken figure;
     SafeguardCellPlace at;
-  } points[];
+  } points[] __attribute__ ((counted_by (n)));
 } Series;
 
 typedef struct
@@ -201,13 +201,15 @@ add_table (SafeguardMeasures *self,
             continue;
           at.row += (way == 0 ? line : lane)->place;
           at.column += (way == 0 ? lane : line)->place;
-          series->points[series->n].year = lane->year / 2 + (lane->year % 2 == 0);
-          series->points[series->n].at = at;
-          series->points[series->n].figure
+
+          guint last = series->n++;
+
+          series->points[last].year = lane->year / 2 + (lane->year % 2 == 0);
+          series->points[last].at = at;
+          series->points[last].figure
               = (SafeguardProseToken){SAFEGUARD_PROSE_COUNT, .value = cell->value,
                                       .low = cell->value - slack, .high = cell->value + slack};
-          self->latest_year = MAX (self->latest_year, series->points[series->n].year);
-          series->n++;
+          self->latest_year = MAX (self->latest_year, series->points[last].year);
         }
       if (series->n == 0)
         continue;
