@@ -2,6 +2,7 @@
 /* The overview's lines about the levels of need, the groups, risks and the fund. */
 #include "safeguard-overview-parts-private.h"
 
+#include <stdckdint.h>
 #include <string.h>
 
 #include "safeguard-division-private.h"
@@ -235,7 +236,7 @@ add_shares (Maker *self)
         safeguard_overview_add_sentence (self, whose, "%s, which is %s", item->description, amount);
       else
         safeguard_overview_add_sentence (self, whose, "%s", item->description);
-      total += item->pence;
+      has_every_amount &= !ckd_add (&total, total, item->pence);
       has_every_amount &= item->pence > 0 || !item->is_relative;
     }
 

@@ -5,6 +5,8 @@
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-organisation-private.h"
 
+#include <stdckdint.h>
+
 static SafeguardPromise *
 open_year (SafeguardBook *self, int contributor, gint year)
 {
@@ -128,7 +130,7 @@ take_pledge (SafeguardBook *self, SafeguardFundAct *act, GError **error)
   gboolean replaces = act->replaces == SAFEGUARD_FUND_SAID_YES;
   gint64 total;
 
-  if (__builtin_mul_overflow (act->pence, act->years, &total)
+  if (ckd_mul (&total, act->pence, act->years)
       || first + act->years - 1 > SAFEGUARD_LEDGER_LAST_YEAR)
     return reject_size (error);
   if (!safeguard_book_move (self, act, find_pledge_clause (self), self->promised[act->contributor],
@@ -182,7 +184,7 @@ take_shares (SafeguardBook *self, SafeguardFundAct *act, GError **error)
 
       if (safeguard_book_has_pledge (self, share->contributor, act->year))
         continue;
-      if (__builtin_sub_overflow (total.pence, share->pence, &total.pence))
+      if (ckd_sub (&total.pence, total.pence, share->pence))
         return reject_size (error);
       g_array_append_val (postings, posting);
       g_array_append_val (changes, change);

@@ -3,6 +3,8 @@
 
 #include "safeguard-funding-private.h"
 
+#include <stdckdint.h>
+
 static SafeguardReservation *
 get (SafeguardLedger *self, guint32 number)
 {
@@ -110,7 +112,7 @@ safeguard_ledger_reserve (SafeguardLedger *self,
 
   if (reservation->pence <= 0 || reservation->debit >= self->names->len
       || reservation->credit >= self->names->len
-      || __builtin_add_overflow (self->reserved, reservation->pence, &reserved))
+      || ckd_add (&reserved, self->reserved, reservation->pence))
     {
       safeguard_error_set (error, SAFEGUARD_ERROR_OUT_OF_RANGE, NULL, NULL,
                            "the amount to reserve is zero, negative or too large");

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-ledger-inside-private.h"
 
+#include <stdckdint.h>
+
 SafeguardLedger *
 safeguard_ledger_new (void)
 {
@@ -155,9 +157,9 @@ check_postings (const SafeguardLedger *self,
       if (G_UNLIKELY (postings[i].pence == 0 || postings[i].account >= self->names->len))
         return refuse (error, SAFEGUARD_ERROR_OUT_OF_RANGE,
                        "a posting has an amount of zero or an unknown account");
-      fits &= !__builtin_add_overflow (sum, postings[i].pence, &sum);
+      fits &= !ckd_add (&sum, sum, postings[i].pence);
       if (postings[i].pence > 0)
-        fits &= !__builtin_add_overflow (*turnover, postings[i].pence, turnover);
+        fits &= !ckd_add (turnover, *turnover, postings[i].pence);
     }
   if (G_UNLIKELY (!fits))
     return refuse (error, SAFEGUARD_ERROR_OUT_OF_RANGE, "the amounts are too large");

@@ -8,14 +8,15 @@
 #include "safeguard-listing-private.h"
 #include "safeguard-plans-private.h"
 
+#include <stdckdint.h>
+
 /* Stops at the limits of the type. Budgets and undertakings are not limited by the ledger. */
 static inline gint64
 safeguard_pence_add (gint64 a, gint64 b)
 {
   gint64 sum;
 
-  return __builtin_add_overflow (a, b, &sum) ? (a > 0 ? G_MAXINT64 : -G_MAXINT64)
-                                             : MAX (sum, -G_MAXINT64);
+  return ckd_add (&sum, a, b) ? (a > 0 ? G_MAXINT64 : -G_MAXINT64) : MAX (sum, -G_MAXINT64);
 }
 
 /* --- contributions */

@@ -4,6 +4,7 @@
 #include "safeguard-encoding-private.h"
 #include "safeguard-list-private.h"
 
+#include <stdckdint.h>
 #include <string.h>
 
 /**
@@ -264,7 +265,7 @@ hold (const SafeguardShares *self, Part *parts, gint64 rest, gint64 weights)
       guint64 *sum = violation > 0 ? &raised : &held;
 
       /* More than there is money for: the comparison stands. */
-      if (!g_uint64_checked_add (sum, *sum, (guint64)(violation > 0 ? violation : -violation)))
+      if (ckd_add (sum, *sum, (guint64)(violation > 0 ? violation : -violation)))
         *sum = G_MAXUINT64;
     }
   for (guint i = 0; i < self->rules->len; i++)

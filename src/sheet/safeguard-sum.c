@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-sum-private.h"
 
+#include <stdckdint.h>
 #include <string.h>
 
 #include "safeguard-cell-private.h"
@@ -150,8 +151,8 @@ take_mark (char *bare, Marks *marks)
 static gboolean
 add_digit (gint64 *sum, char digit)
 {
-  return !__builtin_mul_overflow (*sum, G_GINT64_CONSTANT (10), sum)
-         && !__builtin_add_overflow (*sum, (gint64)(digit - '0'), sum);
+  return !ckd_mul (sum, *sum, G_GINT64_CONSTANT (10))
+         && !ckd_add (sum, *sum, (gint64)(digit - '0'));
 }
 
 /* A comma, or a space, has to stand before three digits, and not before any: "1,234.56" is pounds,

@@ -581,6 +581,13 @@ class StoredRecords(unittest.TestCase):
             answer = year({'a.json': stored(kind, events), 'Budget 2026-27.csv': SECTIONS})
             self.assertEqual((len(faults(answer)), pounds(answer)), (1, (0, 102000, 74750)))
 
+    def test_amounts_too_large_to_add_up_are_data_errors(self):
+        for amount in ('10000000000', '90000000000000000'):
+            sheet = SECTIONS.replace('Total expenditure,100000,74750,-25250\n',
+                                     f'Training,1,{amount},\nWebsite,1,{amount},\n')
+            answer = year({'budget 2026-27.csv': sheet})
+            self.assertEqual((len(faults(answer)), pounds(answer)), (2, (0, 102000, 74750)))
+
 
 if __name__ == '__main__':
     unittest.main()

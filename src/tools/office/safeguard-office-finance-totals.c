@@ -8,9 +8,6 @@
 #include "safeguard-sum-private.h"
 #include "safeguard-funding-private.h"
 
-/* Ten thousand million pounds. */
-#define MAX_PENCE G_GINT64_CONSTANT (1000000000000)
-
 static const char *const subjects[] = {
     [SAFEGUARD_PART_SPENT] = "spent in ",
     [SAFEGUARD_PART_RECEIVED] = "received in ",
@@ -73,8 +70,8 @@ safeguard_office_read_finance_total (SafeguardOffice *self,
                  "brought forward, and then the year, as in: money spent in 2025-26 = £1,234.50"
                : "money must be contribution, income, spending, nothing, first, second, both, "
                  "pounds, read or leave-out";
-  if (!safeguard_pounds_parse (value, &amount, NULL) || amount.pence <= -MAX_PENCE
-      || amount.pence >= MAX_PENCE)
+  if (!safeguard_pounds_parse (value, &amount, NULL) || amount.pence <= -SAFEGUARD_OFFICE_MAX_PENCE
+      || amount.pence >= SAFEGUARD_OFFICE_MAX_PENCE)
     return "the total must be an amount in pounds and pence, such as £1,234.50";
   /* Council accounts show income with a minus. */
   total.pence = total.part == SAFEGUARD_PART_RECEIVED ? ABS (amount.pence) : amount.pence;

@@ -154,7 +154,7 @@ safeguard_office_read_pence (const char *text, gint64 *pence)
   else
     return FALSE;
 
-  return TRUE;
+  return *pence > -SAFEGUARD_OFFICE_MAX_PENCE && *pence < SAFEGUARD_OFFICE_MAX_PENCE;
 }
 
 int
