@@ -107,7 +107,7 @@ static class Misuse
 
         id = record.Add(step.Act, step.Fields);
         Expect("a completed step", record.Evaluate().Checklist.First(item => item.Id == step.Id).EndedBy, id);
-        record.Add("contact-received", new { x_row = new object[] { new DateOnly(), MidpointRounding.AwayFromZero } });
+        record.Add("contact-received", new { x_row = new object[] { new DateOnly(2026, 9, 4), MidpointRounding.AwayFromZero } });
         Expect("a date and an enum", record.ToJson().Contains("[\"2026-09-04\",\"away-from-zero\"]"), true);
         Refused("missing-key", () => record.Add("child-seen", new { at = DBNull.Value }));
         Expect("a null date", record.Add("child-seen", new { at = (string)null }) == "", false);
@@ -221,14 +221,23 @@ static class Misuse
     }
 }
 
+#if !NET
 namespace System
 {
     // Mono does not have this type.
     internal struct DateOnly : IFormattable
     {
+        readonly DateTime day;
+
+        public DateOnly(int year, int month, int dayOfMonth)
+        {
+            day = new DateTime(year, month, dayOfMonth);
+        }
+
         public string ToString(string format, IFormatProvider provider)
         {
-            return new DateTime(2026, 9, 4).ToString(format, provider);
+            return day.ToString(format, provider);
         }
     }
 }
+#endif
