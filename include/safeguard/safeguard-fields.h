@@ -28,22 +28,82 @@ G_END_DECLS
  * safeguard_area_record_add (record, "facts", SAFEGUARD_FIELDS ("neglect", "yes"), &error);
  * ```
  *
- * Write "no", and never %FALSE. That is a null pointer, so the field would not be given.
+ * It takes 1 to 32 fields. A value can be %NULL, but %FALSE does not compile, so write "no".
  *
  * Since: 1.9
  */
 #ifndef __cplusplus
 #define SAFEGUARD_FIELDS(...)                                                                      \
-  safeguard_fields_new ((const char *const[]){__VA_ARGS__},                                        \
-                        sizeof ((const char *const[]){__VA_ARGS__}) / sizeof (const char *))
+  (SAFEGUARD_PRIVATE_CHECK_FIELDS (__VA_ARGS__),                                                   \
+   safeguard_fields_new ((const char *const[]){__VA_ARGS__},                                       \
+                         sizeof ((const char *const[]){__VA_ARGS__}) / sizeof (const char *)))
 #elif __cplusplus >= 201103L || defined(_MSC_VER)
 /* A program may include this header inside extern "C". */
 extern "C++"
 {
 #include <initializer_list>
+#include <type_traits>
+
+  template <bool has_only_strings, bool is_within_limit> struct SafeguardPrivateFieldsCheck
+  {
+    static_assert (has_only_strings,
+                   "SAFEGUARD_FIELDS takes strings, so write yes or no in quotes");
+    static_assert (is_within_limit, "Use safeguard_fields_new for more than 32 fields");
+  };
 }
 #define SAFEGUARD_FIELDS(...)                                                                      \
-  ([] (std::initializer_list<const char *> safeguard_pairs)                                        \
-     { return safeguard_fields_new (safeguard_pairs.begin (), safeguard_pairs.size ()); }(         \
-         {__VA_ARGS__}))
+  (SAFEGUARD_PRIVATE_CHECK_FIELDS (__VA_ARGS__),                                                   \
+   [] (std::initializer_list<const char *> safeguard_pairs)                                        \
+     {                                                                                             \
+       return safeguard_fields_new (safeguard_pairs.begin (), safeguard_pairs.size ());            \
+     }({__VA_ARGS__}))
+#endif
+
+/* The rest is private. FALSE is a null pointer constant, so it would convert to a string without a
+ * warning, and its field would be left out. The type of each argument is checked instead. */
+#ifndef __GI_SCANNER__
+/* clang-format off */
+#ifndef __cplusplus
+#define SAFEGUARD_PRIVATE_IS_STRING(x) \
+  _Generic ((x), _Bool: 0, char: 0, int: 0, unsigned: 0, long: 0, unsigned long: 0, default: 1)
+#define SAFEGUARD_PRIVATE_ASSERT(has_only_strings, is_within_limit) \
+  (void) sizeof (struct { \
+    _Static_assert (has_only_strings, "SAFEGUARD_FIELDS takes strings, so write yes or no in quotes"); \
+    _Static_assert (is_within_limit, "Use safeguard_fields_new for more than 32 fields"); \
+    char unused; })
+#else
+/* NULL is an integer in C++. Where it is a plain int, FALSE cannot be told from it. */
+#define SAFEGUARD_PRIVATE_IS_STRING(x) \
+  (!std::is_integral<decltype (x)>::value || std::is_same<decltype (x), decltype (NULL)>::value)
+#define SAFEGUARD_PRIVATE_ASSERT(has_only_strings, is_within_limit) \
+  static_cast<void> (sizeof (SafeguardPrivateFieldsCheck<(has_only_strings), (is_within_limit)>))
+#endif
+
+/* MSVC needs this to pass __VA_ARGS__ on as several arguments. */
+#define SAFEGUARD_PRIVATE_EXPAND(x) x
+#define SAFEGUARD_PRIVATE_4_STRINGS(a, b, c, d) \
+  (SAFEGUARD_PRIVATE_IS_STRING (a) && SAFEGUARD_PRIVATE_IS_STRING (b) \
+   && SAFEGUARD_PRIVATE_IS_STRING (c) && SAFEGUARD_PRIVATE_IS_STRING (d))
+#define SAFEGUARD_PRIVATE_16_STRINGS(a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p) \
+  (SAFEGUARD_PRIVATE_4_STRINGS (a, b, c, d) && SAFEGUARD_PRIVATE_4_STRINGS (e, f, g, h) \
+   && SAFEGUARD_PRIVATE_4_STRINGS (i, j, k, l) && SAFEGUARD_PRIVATE_4_STRINGS (m, n, o, p))
+#define SAFEGUARD_PRIVATE_CHECK_64( \
+    a0, a1, a2, a3, a4, a5, a6, a7, a8, a9, aa, ab, ac, ad, ae, af, \
+    b0, b1, b2, b3, b4, b5, b6, b7, b8, b9, ba, bb, bc, bd, be, bf, \
+    c0, c1, c2, c3, c4, c5, c6, c7, c8, c9, ca, cb, cc, cd, ce, cf, \
+    d0, d1, d2, d3, d4, d5, d6, d7, d8, d9, da, db, dc, dd, de, df, next, ...) \
+  SAFEGUARD_PRIVATE_ASSERT ( \
+      SAFEGUARD_PRIVATE_16_STRINGS (a0, a1, a2, a3, a4, a5, a6, a7, a8, a9, aa, ab, ac, ad, ae, af) \
+      && SAFEGUARD_PRIVATE_16_STRINGS (b0, b1, b2, b3, b4, b5, b6, b7, b8, b9, ba, bb, bc, bd, be, bf) \
+      && SAFEGUARD_PRIVATE_16_STRINGS (c0, c1, c2, c3, c4, c5, c6, c7, c8, c9, ca, cb, cc, cd, ce, cf) \
+      && SAFEGUARD_PRIVATE_16_STRINGS (d0, d1, d2, d3, d4, d5, d6, d7, d8, d9, da, db, dc, dd, de, df), \
+      sizeof (next) == 1)
+/* Empty strings fill the places that the caller has left. So the 65th argument must be one. */
+#define SAFEGUARD_PRIVATE_CHECK_FIELDS(...) \
+  SAFEGUARD_PRIVATE_EXPAND (SAFEGUARD_PRIVATE_CHECK_64 (__VA_ARGS__, \
+      "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", \
+      "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", \
+      "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", \
+      "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", ""))
+/* clang-format on */
 #endif
