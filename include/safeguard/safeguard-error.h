@@ -156,6 +156,8 @@ G_BEGIN_DECLS
  *   Since: 1.9
  * @SAFEGUARD_ERROR_OTHER_SOURCE: a fed record was changed by hand, or a typed record was given a
  *   feed. Since: 1.15
+ * @SAFEGUARD_ERROR_COPIES_REMAIN: a record was saved, but other files may still have text that
+ *   was erased from it. Since: 1.16
  *
  * Everything that the library may complain of. The value's nick is the stable
  * code that messages, the command line and the JSON door show
@@ -289,6 +291,7 @@ typedef enum
   SAFEGUARD_ERROR_STOPPED = 524,
   SAFEGUARD_ERROR_SAVE_CONFLICT = 525,
   SAFEGUARD_ERROR_OTHER_SOURCE = 526,
+  SAFEGUARD_ERROR_COPIES_REMAIN = 527,
 } SafeguardError;
 
 #define SAFEGUARD_TYPE_ERROR (safeguard_error_get_type ())

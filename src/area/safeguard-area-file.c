@@ -9,6 +9,7 @@
 #include "safeguard-erasure-private.h"
 #include "safeguard-error-danger-private.h"
 #include "safeguard-event-fields-private.h"
+#include "safeguard-file-copies-private.h"
 #include "safeguard-file-whole-private.h"
 #include "safeguard-fund-text-private.h"
 #include "safeguard-held-file-private.h"
@@ -153,9 +154,14 @@ keeps_extras (const SafeguardAreaRecord *self, const SafeguardAreaRecord *old)
          || (!self->earlier.is_known && are_same_extras (old->extras, self->extras));
 }
 
-/* Fails unless @self can replace the file at @path, which is locked. */
+/* Fails unless @self can replace the file at @path, which is locked. Sets @n_saved to the number
+ * of entries in the file, unless it is empty. */
 static gboolean
-check_file (SafeguardAreaRecord *self, SafeguardHeldFile *file, const char *path, GError **error)
+check_file (SafeguardAreaRecord *self,
+            SafeguardHeldFile *file,
+            const char *path,
+            guint *n_saved,
+            GError **error)
 {
   static const char elsewhere[]
       = "Save it under another name. If the file should have this record, restore the file and "
@@ -183,9 +189,41 @@ check_file (SafeguardAreaRecord *self, SafeguardHeldFile *file, const char *path
     return report_conflict (path, "the file has a different record", elsewhere, error);
   if (!safeguard_area_record_continues (self, old, self->earlier.revision))
     return report_conflict (path, "the file has entries that this copy does not have", NULL, error);
+  *n_saved = SAFEGUARD_RECORD (old)->events->len;
 
   return keeps_extras (self, old)
          || report_conflict (path, "an 'x-' member has changed in the file", NULL, error);
+}
+
+static gboolean
+has_erasure_after (SafeguardAreaRecord *self, guint n_saved)
+{
+  const GPtrArray *events = SAFEGUARD_RECORD (self)->events;
+
+  for (guint i = n_saved; i < events->len; i++)
+    if (safeguard_event_is_erasure (events->pdata[i]))
+      return TRUE;
+
+  return FALSE;
+}
+
+/* Fails if other files may have the text of the file at @path, whose state was @before. */
+static gboolean
+check_copies (const char *path, const GStatBuf *before, GError **error)
+{
+  g_auto (GStrv) copies = safeguard_file_list_copies (path, before);
+
+  if (copies[0] == NULL)
+    return TRUE;
+
+  g_autofree char *name = g_filename_display_name (path);
+  g_autofree char *list = g_strjoinv ("; ", copies);
+
+  safeguard_error_set (error, SAFEGUARD_ERROR_COPIES_REMAIN, &(SafeguardPlace){name}, NULL,
+                       "the record was saved, but these copies may still have the erased text: %s",
+                       list);
+
+  return FALSE;
 }
 
 /* The record is locked after the file, so that other threads can use it while this one waits. */
@@ -194,8 +232,17 @@ save_to_held (SafeguardAreaRecord *self, SafeguardHeldFile *file, const char *pa
 {
   SAFEGUARD_HOLD_RECORD (self);
 
-  if (!check_file (self, file, path, error))
+  guint n_saved = 0;
+  GStatBuf before = {0};
+
+  if (!check_file (self, file, path, &n_saved, error))
     return FALSE;
+
+  gboolean has_new_erasure = has_erasure_after (self, n_saved);
+
+  /* A file that is missing has no hard links. */
+  if (has_new_erasure && g_stat (path, &before) != 0)
+    before = (GStatBuf){0};
 
   char *line = safeguard_area_record_to_json (self);
   gsize length = strlen (line);
@@ -216,7 +263,7 @@ save_to_held (SafeguardAreaRecord *self, SafeguardHeldFile *file, const char *pa
   if (safeguard_held_file_replace (file, content, error))
     {
       safeguard_area_record_set_earlier (self, SAFEGUARD_RECORD (self)->events->len, self->extras);
-      return TRUE;
+      return !has_new_erasure || check_copies (path, &before, error);
     }
   if (!safeguard_held_file_has_changed (file))
     return FALSE;
@@ -250,11 +297,14 @@ save_to_held (SafeguardAreaRecord *self, SafeguardHeldFile *file, const char *pa
  * %SAFEGUARD_ERROR_FILE_UNWRITABLE. So does a drive that may have deleted the old file. The record
  * is then kept beside it as `NAME.unsaved`, which the error names.
  *
+ * A new erasure cannot reach such a file, or another hard link to the old file. If there are any,
+ * the record is saved, and %SAFEGUARD_ERROR_COPIES_REMAIN names them. None is deleted.
+ *
  * The other errors are %SAFEGUARD_ERROR_FILE_UNWRITABLE, which includes giving up on a lock,
  * %SAFEGUARD_ERROR_FILE_UNREADABLE and %SAFEGUARD_ERROR_TOO_LARGE. If the unsaved record reports
  * immediate danger, so does the error: see [func@Error.dup_danger].
  *
- * Returns: %TRUE if the record was saved
+ * Returns: %TRUE if there is no error
  *
  * Since: 1.9
  */

@@ -137,12 +137,13 @@ SafeguardJson *
 safeguard_cli_caseload_begin_request (const SafeguardCommand *command)
 {
   SafeguardJson *request = safeguard_json_new_line ();
+  g_autofree char *today = safeguard_cli_today ();
 
   safeguard_json_begin_object (request);
   safeguard_json_add_integer (request, "safeguard-request", 1);
   safeguard_json_add_text (request, "verb", "caseload");
   safeguard_json_add_text (request, "policy", command->policy);
-  safeguard_json_add_day (request, "on", safeguard_cli_today_number ());
+  safeguard_json_add_text (request, "on", today);
   safeguard_json_add_boolean (request, "future", TRUE);
 
   return request;

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Finds the copies of a record's file that an erasure cannot reach. It never deletes one. */
+/* Prints the copies of a record's file that an erasure cannot reach. */
 #pragma once
 
 #include <glib/gstdio.h>

@@ -104,7 +104,13 @@ safeguard_cli_year_begin_request (SafeguardCommand *command, SafeguardDayNumber 
   safeguard_command_add (request, "verb", command->verb->ask);
   safeguard_command_add (request, "policy", command->policy);
   if (on != 0)
-    safeguard_json_add_day (request, "on", on);
+    {
+      g_autoptr (GDate) date = g_date_new_julian (on);
+      g_autofree char *iso = g_strdup_printf ("%04d-%02u-%02d", g_date_get_year (date),
+                                              g_date_get_month (date), g_date_get_day (date));
+
+      safeguard_json_add_text (request, "on", iso);
+    }
 
   return request;
 }

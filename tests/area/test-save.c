@@ -226,6 +226,65 @@ test_erasure_in_a_new_record (void)
 }
 
 static void
+assert_copy_remains (SafeguardAreaRecord *record, const char *name, gboolean has_danger)
+{
+  g_autoptr (GError) error = NULL;
+
+  g_assert_false (safeguard_area_record_save (record, FILE_NAME, &error));
+  g_assert_error (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_COPIES_REMAIN);
+  g_assert_nonnull (strstr (error->message, name));
+
+  g_autofree char *json = safeguard_area_record_to_json (record), *text = read_file ();
+  g_autofree char *danger = safeguard_error_dup_danger (error);
+
+  g_assert_cmpstr (g_strchomp (text), ==, json);
+  g_assert_cmpint (danger != NULL, ==, has_danger);
+}
+
+static void
+test_erasure_reports_unsaved_files (void)
+{
+  static const char *const copies[] = {FILE_NAME ".unsaved", FILE_NAME ".2.unsaved"};
+  static const char other_record[] = "c-11.json.unsaved";
+
+  g_assert_true (g_file_set_contents (other_record, "Zed", -1, NULL));
+  for (gsize i = 0; i < G_N_ELEMENTS (copies); i++)
+    {
+      g_autoptr (SafeguardAreaRecord) record = start ();
+
+      add_note (record, "Zed was late again.");
+      erase (record, "e2", NULL);
+      save (record);
+      g_assert_true (g_file_set_contents (copies[i], "Zed", -1, NULL));
+      add_note (record, "A save with no new erasure succeeds.");
+      save (record);
+      erase (record, "e1", NULL);
+      /* The copy is all that a failed save may have left. */
+      if (i == 1)
+        g_unlink (FILE_NAME);
+      assert_copy_remains (record, copies[i], FALSE);
+      add_note (record, "So does the next save.");
+      save (record);
+      g_assert_cmpint (g_unlink (copies[i]), ==, 0);
+    }
+  g_assert_cmpint (g_unlink (other_record), ==, 0);
+}
+
+static void
+test_erasure_reports_hard_links (void)
+{
+  g_autoptr (SafeguardAreaRecord) record = start ();
+
+  g_assert_cmpint (link (FILE_NAME, "linked.json"), ==, 0);
+  erase (record, "e1", NULL);
+  g_assert_nonnull (safeguard_area_record_add (record, "facts",
+                                               SAFEGUARD_FIELDS ("immediate-danger", "yes"), NULL));
+  assert_copy_remains (record, "linked.json", TRUE);
+  save (record);
+  g_assert_cmpint (g_unlink ("linked.json"), ==, 0);
+}
+
+static void
 test_erasures (void)
 {
   static const char *const ways[][2] = {{"only", NULL}, {"only", "by"}, {"only-replaced", "yes"}};
@@ -538,6 +597,8 @@ main (int argc, char **argv)
   g_test_add_func ("/save/file-appears", test_a_file_appears_during_a_first_save);
 #endif
   g_test_add_func ("/save/erasure-in-new-record", test_erasure_in_a_new_record);
+  g_test_add_func ("/save/erasure-and-unsaved-files", test_erasure_reports_unsaved_files);
+  g_test_add_func ("/save/erasure-and-hard-links", test_erasure_reports_hard_links);
   g_test_add_func ("/save/erasures", test_erasures);
   g_test_add_func ("/save/erasures-with-no-time", test_erasing_an_entry_with_no_time_of_recording);
   g_test_add_func ("/save/erasure-and-correction", test_erasure_and_another_writers_correction);

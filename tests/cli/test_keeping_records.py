@@ -376,7 +376,7 @@ class Changes(RecordTest):
         status, _, err = self.run_command('correct', 'r.json', 'e1', '--erase', '--reason', 'Wrong child')
         self.assertEqual((status, self.events()), (1, []))
         self.assertCountEqual(re.findall(r'\./(\S+)', err), ['linked.json', 'r.json.unsaved', 'r.json.3.unsaved'])
-        self.assertRegex(err, f'1 hard link elsewhere.*-inum {inode}')
+        self.assertRegex(err, f'(?s)1 hard link elsewhere.*-inum {inode}')
         self.assertEqual(sum(b'Marker' in path.read_bytes() for path in self.folder.rglob('*.json*')), 5)
 
     def test_a_change_that_cannot_be_printed_says_that_it_was_saved(self):

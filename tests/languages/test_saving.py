@@ -72,6 +72,10 @@ Area.open('leeds', {now: new Date()}).then(area => {
   mine.save(path);
   const stale = load();
   mine.erase('e1', 'Wrong child');
+  mine.setExtra('x-team', 'east');
+  require('node:fs').copyFileSync(path, `${path}.unsaved`);
+  assert.throws(() => mine.save(path), {code: 'copies-remain'});
+  mine.setExtra('x-team', 'south');
   mine.save(path);
   stale.add('note', {text: 'The baby is not breathing'});
   assert.throws(() => stale.save(path), error => isConflict(error) && error.danger.says.includes('999'));
@@ -152,6 +156,21 @@ class SavingTest(unittest.TestCase):
         self.assertIsNone(self.assert_conflict(stale).danger)
         stale.add('note', text='The baby is not breathing')
         self.assertIn('999', self.assert_conflict(stale).danger['says'])
+
+    def test_a_save_that_reports_copies_is_a_save(self):
+        record = LEEDS.load(self.path)
+        record.add('note', text='Zed was late.')
+        record.save(self.path)
+        copy = self.path.with_name('c-1.json.unsaved')
+        copy.write_bytes(self.path.read_bytes())
+        record.erase('e1', 'Wrong child')
+        record.set_extra('x-team', 'north')
+        with self.assertRaises(safeguard.Error) as caught:
+            record.save(self.path)
+        self.assertEqual(caught.exception.code, 'copies-remain')
+        self.assertEqual(['Zed' in path.read_text() for path in (self.path, copy)], [False, True])
+        record.set_extra('x-team', 'south')
+        record.save(self.path)
 
     def test_extras(self):
         mine, theirs = LEEDS.load(self.path), LEEDS.load(self.path)
