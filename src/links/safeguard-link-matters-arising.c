@@ -204,7 +204,9 @@ offer_review (SafeguardLink *self,
   else
     g_ptr_array_remove (offers, offer);
 
-  if (safeguard_linked_record_is_private (self->target))
+  /* A conference's actions are reviewed at the next one. */
+  if (self->target->record->kind != &safeguard_kind_meeting
+      && safeguard_linked_record_is_private (self->target))
     set_doubt (offers, "about-a-child",
                "the action may be about a child, so record its progress in");
   /* Later minutes replace earlier ones. */

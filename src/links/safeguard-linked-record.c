@@ -14,6 +14,7 @@
 #include "safeguard-action-plan-private.h"
 #include "safeguard-area-import-private.h"
 #include "safeguard-erasure-private.h"
+#include "safeguard-meeting-business-private.h"
 #include "safeguard-note-review-private.h"
 #include "safeguard-process-subject-private.h"
 
@@ -335,6 +336,9 @@ safeguard_linked_record_evaluate (SafeguardLinkedRecord *self)
 gboolean
 safeguard_linked_record_is_private (SafeguardLinkedRecord *self)
 {
+  if (self->record->kind == &safeguard_kind_meeting)
+    return safeguard_linked_record_evaluate (self) == NULL
+           || safeguard_meeting_is_conference (self->result);
   if (self->record->kind != &safeguard_kind_process)
     return self->record->kind == &safeguard_kind_dispute;
 
