@@ -118,6 +118,8 @@ get_subject (SafeguardEvent *event)
 
   if (event != NULL && safeguard_event_is_of_type (event, SAFEGUARD_LINK_PLAN_COMPLETED))
     return SAFEGUARD_LINK_PLAN_COMPLETED;
+  if (event != NULL && safeguard_event_is_of_type (event, SAFEGUARD_EVENT_NOTE_REVIEWED))
+    return safeguard_note_review_get_note (event);
   for (guint i = 0; event != NULL && subject == NULL && i < G_N_ELEMENTS (fields); i++)
     subject = safeguard_event_peek_particular (event, fields[i]);
 
