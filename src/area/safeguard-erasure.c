@@ -14,6 +14,7 @@
 #include "safeguard-null-members-private.h"
 #include "safeguard-feed-log-private.h"
 #include "safeguard-replaced-version-private.h"
+#include "safeguard-text-reading-private.h"
 #include "safeguard-understood-forget-private.h"
 #include "safeguard-pack-fields-private.h"
 
@@ -246,10 +247,7 @@ write_remainder (Erasing *self, SafeguardJson *json)
     if (is_chosen (self, value->key))
       safeguard_erasure_write_placeholder (value, safeguard_event_get_id (self->target), json);
     else if (self->only != NULL || g_strv_contains (kept, value->key))
-      {
-        safeguard_json_set_name (json, value->key);
-        safeguard_field_write_value (value, json);
-      }
+      safeguard_text_reading_write_member (value, is_chosen (self, "reason"), json);
   safeguard_json_end_object (json);
 }
 

@@ -7,6 +7,7 @@
 #include "safeguard-event-fields-private.h"
 #include "safeguard-note-checksum-private.h"
 #include "safeguard-pack-fields-private.h"
+#include "safeguard-text-reading-private.h"
 
 /* A note's reading and suggestions quote its text in `words`. */
 static void
@@ -82,6 +83,10 @@ safeguard_replaced_version_write (SafeguardEvent *version,
                                   const SafeguardFields *fields,
                                   SafeguardJson *json)
 {
+  gboolean is_reason_erased
+      = !safeguard_node_equal (safeguard_event_peek_field (version, "reason"),
+                               safeguard_event_peek_field (current, "reason"));
+
   safeguard_json_begin_object (json);
   SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (version, NULL))
     {
@@ -89,10 +94,13 @@ safeguard_replaced_version_write (SafeguardEvent *version,
       const SafeguardNode *kept = safeguard_event_peek_field (current, value->key);
       gboolean is_derived = field != NULL && field->is_derived;
 
-      safeguard_json_set_name (json, value->key);
       if (!may_have_text (value->key, field) || safeguard_node_equal (value, kept))
-        safeguard_field_write_value (value, json);
-      else if (is_derived && value->kind == SAFEGUARD_NODE_MAP)
+        {
+          safeguard_text_reading_write_member (value, is_reason_erased, json);
+          continue;
+        }
+      safeguard_json_set_name (json, value->key);
+      if (is_derived && value->kind == SAFEGUARD_NODE_MAP)
         write_without_quotes (value, json);
       else if (field != NULL && value->kind == SAFEGUARD_NODE_LIST)
         write_list (value, kept, json);

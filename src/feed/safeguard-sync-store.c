@@ -9,6 +9,7 @@
 #include "safeguard-pack-fields-private.h"
 #include "safeguard-record-overlays-private.h"
 #include "safeguard-replaced-version-private.h"
+#include "safeguard-text-reading-private.h"
 
 #define EVENT_LIVE_FROM "live-from-set"
 
@@ -82,7 +83,7 @@ write_fields (gpointer version, SafeguardJson *json)
     if (is_erased (row, value->key))
       safeguard_erasure_write_placeholder (value, row->id, json);
     else if (kept == NULL || !is_reading (value->key))
-      safeguard_field_write_member (value, json);
+      safeguard_text_reading_write_member (value, is_erased (row, "reason"), json);
   SAFEGUARD_NODE_FOREACH (value, kept)
     if (is_reading (value->key))
       safeguard_field_write_member (value, json);

@@ -1,0 +1,155 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The reason for a referral or an ending may be the only place where harm is written down.
+
+The wording is invented, and the judgements are model-labelled.
+"""
+import json
+import unittest
+from datetime import date, timedelta
+
+import safeguard
+from case import play
+
+KEEPER, APPROVED = 'facts record-keeper=social-worker age=9', 'approved-by=team_manager reason=Unfounded'
+PLAN = (f'{KEEPER} neglect; referral-received; referral-decided; wait 2; child-seen alone; tick; wait 28; '
+        'assessment-completed; child-in-need-plan-began; wait 19; child-seen alone; tick')
+RAPE = 'She has told her teacher that her uncle rapes her.'
+NEGLECT = 'School reports that he comes in hungry and unwashed, and there is no food at home.'
+BELT = 'He told his teacher that dad hit him with a belt.'
+EXPLOITED = 'He was found in another town carrying drugs for older men.'
+TODAY = date(2026, 12, 10)
+AREA = safeguard.Area.open('kent', now=f'{TODAY}T12:00')
+
+
+def say(event, words):
+    return f'{event} reason={words.replace(" ", "_")}'
+
+
+def refer(words):
+    return say('referral-received', words)
+
+
+def is_checked(*moves):
+    return any(step.startswith('check-for-harm') for step in play(*moves).view.steps)
+
+
+def has_check(record):
+    return any(item.id.startswith('check-for-harm') and item.state == 'due' for item in record.evaluate().checklist)
+
+
+def refuse(days_ago=0, words=RAPE):
+    record = AREA.create('concern', 'c')
+    day = TODAY - timedelta(days_ago)
+    record.add('facts', at=day, record_keeper='social-worker')
+    record.add('referral-received', id='r', at=day, reason=words)
+    record.add('no-further-action', at=day)
+    return record
+
+
+class Referrals(unittest.TestCase):
+    def test_a_refusal_does_not_close_a_disclosure(self):
+        for event in 'referral-received', 'contact-received':
+            case = play(KEEPER, say(event, RAPE), 'wait 1; no-further-action')
+            self.assertEqual((case.view.status, case.view.urgency), ('open', 'today'))
+            check, = [step for step in case.view.steps if step.startswith('check-for-harm')]
+            self.assertEqual(case.then(f'tick {check}').view.status, 'closed')
+
+    def test_the_same_harm_explains_it_in_either_order(self):
+        for report, words in (('facts neglect', NEGLECT), ('facts sexual-abuse', RAPE),
+                              ('facts criminal-exploitation', EXPLOITED),
+                              ('observed indicators=discipline/object-or-blow', BELT),
+                              (f'note text={RAPE.replace(" ", "_")}', RAPE)):
+            with self.subTest(report):
+                self.assertTrue(is_checked(KEEPER, refer(words)))
+                self.assertFalse(is_checked(KEEPER, report, refer(words)))
+                self.assertFalse(is_checked(KEEPER, refer(words), report))
+
+    def test_other_harm_does_not(self):
+        closed = f'facts sexual-abuse id=r; referral-received; case-closed covers=r {APPROVED}; tick; wait 300'
+        for before, after in (('facts neglect', ''), ('facts sexual-abuse id=r', 'retract r'), (closed, ''),
+                              ('facts non-accidental-injury id=r', f'no-further-action covers=r {APPROVED}')):
+            with self.subTest(before):
+                self.assertTrue(is_checked(KEEPER, before, refer(RAPE), after))
+
+    def test_what_each_decision_answers(self):
+        for decision, answered in (('strategy-discussion', {NEGLECT, EXPLOITED, RAPE}),
+                                   ('referral-decided', {NEGLECT, EXPLOITED}),
+                                   (f'no-further-action {APPROVED}', {NEGLECT}),
+                                   (f'early-help-began {APPROVED}', {NEGLECT}),
+                                   ('no-further-action approved-by=none', set()), ('no-further-action', set())):
+            for words in NEGLECT, EXPLOITED, RAPE:
+                with self.subTest(decision=decision, words=words):
+                    self.assertEqual(is_checked(KEEPER, refer(words), decision), words not in answered)
+
+    def test_ruling_out_danger_does_not_rule_out_harm(self):
+        case = play(KEEPER, refer(f'The baby is not breathing right now. {RAPE}'))
+        self.assertEqual(case.view.urgency, 'now')
+        self.assertTrue(is_checked(str(case), 'facts immediate-danger=no'))
+
+    def test_other_reasons_recount_known_harm(self):
+        self.assertFalse(is_checked('facts record-keeper=safeguarding-lead', say('referral-sent', RAPE)))
+
+
+class Endings(unittest.TestCase):
+    def test_new_harm_keeps_the_case_open(self):
+        for event in 'child-in-need-plan-ended', 'case-closed':
+            for words in RAPE, 'Needs met. He has been carrying drugs for older men.':
+                with self.subTest(event=event, words=words):
+                    self.assertTrue(is_checked(PLAN, say(event, words)))
+
+    def test_a_reason_that_looks_back_closes_it(self):
+        for words in ('Referred in March for neglect: no food in the house and missed appointments. Both resolved.',
+                      'No evidence of physical abuse or sexual abuse was found.',
+                      'The children were hungry and dirty when we became involved. They are now thriving.'):
+            with self.subTest(words):
+                case = play(PLAN, 'child-in-need-plan-ended', say('case-closed', words))
+                self.assertEqual(case.view.status, 'closed')
+
+
+class StoredText(unittest.TestCase):
+    def test_a_reason_that_is_typed_three_months_late_is_history(self):
+        self.assertEqual([has_check(refuse(days)) for days in (91, 93)], [True, False])
+
+    def test_a_reading_from_an_earlier_version_stays(self):
+        stored = json.loads(refuse().to_json())
+        stored['events'][1]['text-read'] = {'reason': 'routine'}
+        self.assertEqual(AREA.load(json.dumps(stored)).evaluate().status, 'closed')
+
+    def test_text_with_no_reading_is_read_in_the_same_way(self):
+        record = refuse(words=NEGLECT)
+        for is_explained in False, True:
+            stored = json.loads(record.to_json())
+            del stored['events'][1]['text-read']
+            self.assertEqual(has_check(AREA.load(json.dumps(stored))), not is_explained)
+            record.add('facts', neglect=True)
+
+    def test_correcting_the_date_keeps_the_reading(self):
+        record = refuse(1, NEGLECT)
+        record.correct('r', 'Wrong date', at=TODAY - timedelta(2))
+        self.assertTrue(has_check(record))
+        record.add('facts', neglect=True)
+        self.assertFalse(has_check(record))
+
+    def test_erasing_the_reason_erases_its_facts(self):
+        for how in {}, {'only': ['reason']}, {'only_replaced': True}:
+            with self.subTest(how):
+                record = refuse()
+                self.assertIn('sexual-abuse', record.to_json())
+                if 'only_replaced' in how:
+                    record.correct('r', 'Wrong child', reason='Request for short breaks.')
+                record.erase('r', 'Wrong child', **how)
+                self.assertNotIn('sexual-abuse', record.to_json())
+                self.assertFalse(has_check(record))
+
+    def test_a_changed_row_does_not_bring_them_back(self):
+        record = AREA.create('concern', 'c')
+        row = {'id': 'r', 'type': 'referral-received', 'at': str(TODAY), 'reason': RAPE}
+        record.sync([row])
+        self.assertTrue(has_check(record))
+        record.erase('r', 'Wrong child', only=['reason'])
+        record.sync([{**row, 'by': 'school'}])
+        self.assertNotIn('sexual-abuse', record.to_json())
+
+
+if __name__ == '__main__':
+    unittest.main()
