@@ -82,6 +82,31 @@ class OtherChildren(unittest.TestCase):
             self.assertIsNone(find(result, CHECK))
 
 
+class StrategyDiscussion(unittest.TestCase):
+    TASK, HELD = 'strategy-discussion-unrecorded', 'immediate-action-done action=strategy-discussion'
+
+    def test_paperwork_leaves_a_routine_task(self):
+        for steps in (*SENT, 7), (*NOTIFIED, 1, 'review-closed'):
+            item = find(evaluate(*steps), self.TASK)
+            self.assertEqual((item.state, item.urgency, item.act, item.subject),
+                             ('due', 'next', 'immediate-action-done', 'strategy-discussion'))
+            self.assertEqual(find(evaluate(*steps, self.HELD), self.TASK).state, 'done')
+
+    def test_so_does_the_one_for_harmed_siblings(self):
+        item = find(evaluate(*HARM, 'facts sibling-harmed=yes', self.HELD, *SENT[2:]), 'harmed-siblings-unrecorded')
+        self.assertEqual((item.state, item.subject), ('due', 'harmed-siblings'))
+
+    def test_the_panels_answer_ends_it(self):
+        self.assertEqual(find(evaluate(*SENT, 20, 'panel-answered outcome=agrees'), self.TASK).state, 'not-needed')
+
+    def test_nobody_is_asked_needlessly(self):
+        died = HARM[0], HARM[1].replace('child-seriously-harmed', 'child-died')
+        for result in (evaluate(*HARM, self.HELD, *SENT[2:]), evaluate(*HARM, 'imported stage=publication'),
+                       evaluate(*SENT, 100, is_entered_at_end=True), evaluate(*died, *SENT[2:])):
+            self.assertTrue(result.checklist)
+            self.assertIsNone(find(result, self.TASK))
+
+
 class DecisionAgainstTheFacts(unittest.TestCase):
     def test_a_missed_notification_stays_overdue(self):
         result = evaluate(*HARM, 8, 'criteria-not-met')

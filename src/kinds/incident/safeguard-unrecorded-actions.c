@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-other-children-check-private.h"
+#include "safeguard-unrecorded-actions-private.h"
 
 #include "safeguard-area-request-private.h"
 #include "safeguard-entry-order-private.h"
@@ -9,7 +9,6 @@
 #include "safeguard-review-terms-private.h"
 #include "safeguard-text-private.h"
 
-#define STEP "other-children-unrecorded"
 #define PARTS(item) safeguard_checklist_item_peek_parts (item)
 
 static SafeguardEntry
@@ -125,19 +124,19 @@ explain_end (const SafeguardIncidentPlan *self,
              gboolean is_closed_early)
 {
   if (safeguard_incident_item_is_pending (check))
-    return "The check on other children is open.";
+    return "The action itself is open.";
   if (!check->is_ended_undone)
-    return "The record no longer calls for the check.";
+    return "The record no longer calls for the action.";
   if (safeguard_rapid_review_find (self->rapid, *safeguard_review_group ("gives-panels-answer")))
     return "The national panel has answered.";
 
   return self->is_closed && !is_closed_early ? "The review is closed." : NULL;
 }
 
-void
-safeguard_other_children_check_propose (const SafeguardIncidentPlan *self)
+static void
+ask_about (const SafeguardIncidentPlan *self, const char *action)
 {
-  const char *action = *safeguard_review_group ("checks-other-children");
+  g_autofree char *step = g_strconcat (action, "-unrecorded", NULL);
   g_autofree char *id
       = safeguard_item_make_id (SAFEGUARD_EVENT_IMMEDIATE_ACTION_DONE, action, NULL);
   SafeguardChecklistItem *item = safeguard_incident_find_item (self, id);
@@ -148,11 +147,11 @@ safeguard_other_children_check_propose (const SafeguardIncidentPlan *self)
 
   const SafeguardItemParts *check = PARTS (item);
   SafeguardChecklistItem *duty = find_duty_after_closure (self);
-  SafeguardItemParts parts = {.id = STEP,
-                              .name = safeguard_review_step_say (self->changes, STEP, "name"),
-                              .to_do_label = safeguard_review_step_say (self->changes, STEP, "do"),
+  SafeguardItemParts parts = {.id = step,
+                              .name = safeguard_review_step_say (self->changes, step, "name"),
+                              .to_do_label = safeguard_review_step_say (self->changes, step, "do"),
                               .done_label = check->done_label,
-                              .why = safeguard_review_step_say (self->changes, STEP, "why"),
+                              .why = safeguard_review_step_say (self->changes, step, "why"),
                               .section = check->section,
                               .who = check->who,
                               .citations = check->citations,
@@ -170,7 +169,7 @@ safeguard_other_children_check_propose (const SafeguardIncidentPlan *self)
     }
   else if ((parts.ended_because = explain_end (self, check, duty != NULL)) != NULL)
     parts.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
-  else if (duty != NULL)
+  else if (duty != NULL && safeguard_review_group_has ("checks-other-children", action))
     {
       parts.urgency = SAFEGUARD_URGENCY_TODAY;
       parts.to_do_label = safeguard_review_step_say (self->changes, "closed-too-soon", "do");
@@ -179,4 +178,12 @@ safeguard_other_children_check_propose (const SafeguardIncidentPlan *self)
       lead_before (self, duty, &parts);
     }
   safeguard_plan_add (self->plan, &parts);
+}
+
+void
+safeguard_unrecorded_actions_propose (const SafeguardIncidentPlan *self)
+{
+  for (const char *const *action = safeguard_review_group ("asked-if-undone"); *action != NULL;
+       action++)
+    ask_about (self, *action);
 }
