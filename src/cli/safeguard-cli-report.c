@@ -22,6 +22,7 @@
 static struct
 {
   char **returns;
+  char *period;
   gboolean missing;
   char *output;
 } options;
@@ -29,6 +30,8 @@ static struct
 static const GOptionEntry option_entries[] = {
     {"on", 0, 0, G_OPTION_ARG_STRING, &safeguard_cli_command.on,
      "the date of the report (default: today)", "DATE"},
+    {"period", 0, 0, G_OPTION_ARG_STRING, &options.period,
+     "write a board paper for a quarter or month, such as \"2025-26 Q3\"", "PERIOD"},
     {"returns", 0, 0, G_OPTION_ARG_FILENAME_ARRAY, &options.returns,
      "one of the council's returns, as for safeguard caseload; may be repeated", "FILE"},
     {"missing", 0, 0, G_OPTION_ARG_NONE, &options.missing,
@@ -203,7 +206,9 @@ print_proof (SafeguardResponse *response)
   if (lines->len > 0)
     safeguard_page_paragraph (
         &page, SAFEGUARD_TONE_STRONG, "",
-        "The report includes this text from your files. Read it before you publish:");
+        options.period != NULL
+            ? "The paper includes this text from your files:"
+            : "The report includes this text from your files. Read it before you publish:");
   for (guint i = 0; i < lines->len; i++)
     safeguard_page_paragraph (&page, SAFEGUARD_TONE_PLAIN, "- ", ((GString *)lines->pdata[i])->str);
   if (!options.missing)
@@ -225,7 +230,7 @@ print_text (SafeguardResponse *response)
   safeguard_page_paragraph (&page, SAFEGUARD_TONE_STRONG, "",
                             safeguard_summary_get_headline (summary));
   /* The line after the headline has the due date, which is enough above the list. */
-  for (guint i = 1; i < lines->len && (i == 1 || !options.missing); i++)
+  for (guint i = 1; i < lines->len && (i == 1 || !options.missing || options.period != NULL); i++)
     {
       g_autofree char *notice = safeguard_hints_fill (lines->pdata[i], safeguard_cli_write_hint);
 
@@ -241,7 +246,9 @@ print_text (SafeguardResponse *response)
   else if (options.output == NULL)
     safeguard_page_paragraph (
         &page, SAFEGUARD_TONE_FAINT, "",
-        "Use --missing to see what to add or approve, or --output draft.docx to write it.");
+        options.period != NULL
+            ? "Use --missing to see what to answer or approve, or --output paper.docx to write it."
+            : "Use --missing to see what to add or approve, or --output draft.docx to write it.");
 
   return safeguard_page_close (&page, stdout) ? SAFEGUARD_EXIT_ANSWERED : SAFEGUARD_EXIT_REFUSED;
 }
@@ -399,6 +406,7 @@ ask (SafeguardCommand *command, SafeguardDayNumber on, GError **error)
   for (char **path = command->rest; *path != NULL; path++)
     g_ptr_array_add (paths, *path);
   safeguard_command_add (request, "year", command->year);
+  safeguard_command_add (request, "period", options.period);
   safeguard_json_begin_list (request, "returns");
   for (char **path = options.returns; path != NULL && *path != NULL; path++)
     {
@@ -444,7 +452,11 @@ save_word (const SafeguardCommand *command, SafeguardResponse *response, GError 
   g_autoptr (GBytes) file = safeguard_response_make_document (response, "report.docx", error);
 
   return file != NULL
-         && safeguard_cli_save (command, options.output, file, SAFEGUARD_CLI_PUBLIC, error);
+         && safeguard_cli_save (command, options.output, file,
+                                safeguard_response_is_document_private (response, "report.docx")
+                                    ? SAFEGUARD_CLI_PRIVATE
+                                    : SAFEGUARD_CLI_PUBLIC,
+                                error);
 }
 
 static int
@@ -481,8 +493,8 @@ save (SafeguardCommand *command, SafeguardResponse *response)
             : NULL;
 
   safeguard_cli_print_line (stdout, "Wrote %s%s.", options.output,
-                            is_folder     ? kept
-                            : is_workbook ? ". Do not publish it"
+                            is_folder                               ? kept
+                            : is_workbook || options.period != NULL ? ". Do not publish it"
                             : is_word (options.output)
                                 ? ". Replace its highlighted prompts before you publish it"
                                 : "");
@@ -500,6 +512,15 @@ run_report (SafeguardCommand *command)
     return safeguard_command_misuse (
         command, "--output cannot write this kind of file\n"
                  "Give a Word file (.docx), a web page (.html), a workbook (.xlsx) or a folder.");
+  if (options.period != NULL && command->year != NULL)
+    return safeguard_command_misuse (
+        command, "--period cannot be used with --year\n"
+                 "Give --period for a board paper, or --year for the yearly report.");
+  if (options.period != NULL && options.output != NULL
+      && safeguard_cli_year_is_folder (options.output))
+    return safeguard_command_misuse (
+        command, "a board paper cannot be written as a folder of public tables\n"
+                 "Give a Word file (.docx), a web page (.html) or a workbook (.xlsx).");
   if (!safeguard_command_check_arguments (command, 1, G_MAXUINT))
     return SAFEGUARD_EXIT_MISUSED;
 
@@ -540,10 +561,13 @@ const SafeguardCliVerb safeguard_cli_report = {
                "report.json and the workbook are for the business unit only. A label that\n"
                "libsafeguard does not recognise is published only if you approve it. --missing\n"
                "shows you how. It also asks for finance's totals, to check the money.\n\n"
+               "With --period, it writes a short paper for the board instead. That is not for\n"
+               "publication.\n\n"
                "Examples:\n"
                "  safeguard report office --year 2025-26\n"
                "  safeguard report office --year 2025-26 --missing\n"
-               "  safeguard report office --year 2025-26 --output draft.docx",
+               "  safeguard report office --year 2025-26 --output draft.docx\n"
+               "  safeguard report office --period \"2025-26 Q3\" --output paper.docx",
     .options
     = {safeguard_cli_policy_options, safeguard_cli_packs_options, safeguard_cli_json_options,
        safeguard_cli_year_options, option_entries, safeguard_cli_force_options},

@@ -272,6 +272,7 @@ list_parts (gpointer content, SafeguardResponse *response)
 {
   const Content *self = content;
   g_autoptr (GPtrArray) listings = safeguard_report_select_tables (self->report, TRUE);
+  gboolean is_public = !safeguard_report_is_board_paper (self->report);
 
   for (guint i = 0; i < listings->len; i++)
     safeguard_response_add_table (response, ((const SafeguardListing *)listings->pdata[i])->id);
@@ -282,11 +283,14 @@ list_parts (gpointer content, SafeguardResponse *response)
   safeguard_response_add_table (response, "questions");
   safeguard_response_add_table (response, "wanted_totals");
   safeguard_response_add_table (response, "ignored_lines");
-  list_public_tables (self->report, response);
-  safeguard_response_add_document (response, "report.html", SAFEGUARD_DOCUMENT_PUBLIC);
+  if (is_public)
+    list_public_tables (self->report, response);
+  safeguard_response_add_document (
+      response, "report.html", is_public ? SAFEGUARD_DOCUMENT_PUBLIC : SAFEGUARD_DOCUMENT_PRIVATE);
   safeguard_response_add_document (response, "report.xlsx", SAFEGUARD_DOCUMENT_PRIVATE);
   safeguard_response_add_document (response, "report.json", SAFEGUARD_DOCUMENT_PRIVATE);
-  safeguard_response_add_document (response, "report.docx", SAFEGUARD_DOCUMENT_PUBLIC);
+  safeguard_response_add_document (
+      response, "report.docx", is_public ? SAFEGUARD_DOCUMENT_PUBLIC : SAFEGUARD_DOCUMENT_PRIVATE);
 }
 
 static SafeguardListing *
@@ -406,6 +410,7 @@ safeguard_door_answer_report (const SafeguardFileRequest *request, GError **erro
 
   safeguard_node_as_day (safeguard_node_require (root, "on", log), log, &asked.today);
   asked.year = safeguard_node_as_text (safeguard_node_get (root, "year"), log);
+  asked.period = safeguard_node_as_text (safeguard_node_get (root, "period"), log);
   asked.area = safeguard_node_as_text (safeguard_node_get (root, "policy"), log);
   safeguard_node_as_boolean (safeguard_node_get (root, "csv"), log, &self->csv);
   safeguard_node_as_boolean (safeguard_node_get (root, "html"), log, &self->html);
@@ -413,6 +418,15 @@ safeguard_door_answer_report (const SafeguardFileRequest *request, GError **erro
   safeguard_node_as_boolean (safeguard_node_get (root, "workbook"), log, &self->workbook);
   read_role (safeguard_node_get (root, "returns"), request->names, ROLE_RETURNS, roles, log);
   read_role (safeguard_node_get (root, "beside"), request->names, ROLE_BESIDE, roles, log);
+  if (asked.period != NULL && asked.year != NULL)
+    safeguard_node_complain (
+        safeguard_node_get (root, "period"), log, SAFEGUARD_ERROR_WRONG_VALUE, NULL,
+        "give a period for a board paper or a year for the yearly report, but not both");
+  if (asked.period != NULL && self->csv)
+    safeguard_node_complain (safeguard_node_get (root, "csv"), log, SAFEGUARD_ERROR_WRONG_VALUE,
+                             NULL,
+                             "a board paper is not for publication, so it has no CSV files. Ask "
+                             "for its workbook instead");
   if (!safeguard_issue_log_check (log, error) || !check_year (asked.year, error)
       || !safeguard_file_request_require_records (request, error))
     return NULL;

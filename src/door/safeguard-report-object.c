@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The SafeguardReport object, which gives the yearly report by sending the request "report". */
+#include "safeguard-case-periods-private.h"
+#include "safeguard-ledger-private.h"
 #include "safeguard-job-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-london-private.h"
@@ -21,6 +23,9 @@
  *
  * Only the Word file, the page and the tables whose ids start with `public/` are for the public. A
  * report may be shared between threads.
+ *
+ * Since 1.16, a quarter or a month in place of the year, such as "2025-26 Q3", gives a board paper.
+ * No part of a board paper is for the public.
  *
  * Since: 1.3
  */
@@ -66,6 +71,16 @@ format_date (const GDate *on)
   return g_date_time_format (now, "%F");
 }
 
+/* Other text is sent as a year, so that its error is about years. */
+static gboolean
+is_period (const char *text)
+{
+  gint year;
+
+  return text != NULL && !safeguard_financial_year_parse (text, &year, NULL)
+         && safeguard_case_periods_parse (text, &(SafeguardCaseOptions){}) == NULL;
+}
+
 /* Takes both arrays, which have inputs followed by NULL. The data of the result is the request. */
 static SafeguardJobArguments
 make_arguments (GPtrArray *records,
@@ -82,7 +97,7 @@ make_arguments (GPtrArray *records,
   safeguard_json_add_integer (json, "safeguard-request", 1);
   safeguard_json_add_text (json, "verb", "report");
   safeguard_json_add_text (json, "on", date);
-  safeguard_json_add_text (json, "year", year);
+  safeguard_json_add_text (json, is_period (year) ? "period" : "year", year);
   safeguard_json_add_text (json, "policy", area);
   safeguard_json_begin_list (json, "returns");
   for (guint i = 0; returns->pdata[i] != NULL; i++)

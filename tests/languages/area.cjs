@@ -255,6 +255,9 @@ test('the year and the report', async () => {
   assert.equal(area.year([record]).actions.late_days['M1/A1'], 21);
   assert.equal(area.year([record], {on: '2026-12-01'}).actions.late, 0);
   assert.equal(area.report([record]).tables.actions_by_source.rows[0].raised, 1);
+  assert.equal(area.report([record], {period: '2026-27 Q3'}).tables.overdue_actions.rows[0].current, 1);
+  const list = Buffer.from('Child ID,Assessment start date,Assessment completion date\n1,01/06/2026,\n');
+  assert.equal(area.caseload([{name: 'a.csv', data: list}], {year: '2026-12-01'}).overdue.rows.length, 1);
   assert.throws(() => area.year(record), {code: 'wrong-type'});
 });
 

@@ -147,5 +147,21 @@ class CheckTest(unittest.TestCase):
             self.assertEqual(caught.exception.code, code)
 
 
+class BoardPaperTest(unittest.TestCase):
+    def test_an_area_gives_the_paper_and_the_caseload(self):
+        area = safeguard.Area.open('leeds', now=ON)
+        office = ROOT / 'examples' / 'files' / 'office'
+        paper = area.report(office, period='2025-26 Q3')
+        jsonschema.validate(paper.answer, RULING)
+        self.assertEqual([row['current'] for row in paper.table('money')], [0, 328500, 328500, 2235000])
+        self.assertIn('Not for publication', paper.to_html())
+        self.assertIn('Board paper for 2025-26 Q3', repr(paper))
+        for ask in (paper.to_csv, lambda: area.report(office, '2025-26', period='2025-26 Q3')):
+            with self.assertRaises(safeguard.Error) as caught:
+                ask()
+            self.assertEqual(caught.exception.code, 'wrong-value')
+        self.assertEqual(area.caseload(LIST).answer['children'], 3)
+
+
 if __name__ == '__main__':
     unittest.main()

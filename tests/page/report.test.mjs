@@ -186,3 +186,23 @@ test('typed totals and selected answers survive the other buttons', async () => 
   const {fund} = JSON.parse((await press(page, 'Save the figures for next year')).text);
   assert.deepEqual([fund.checked, fund.income, fund.spending], [true, 5500, 1200.5]);
 });
+
+test('a board paper for a quarter is shown and saved, and a wrong period is marked', async () => {
+  const sample = fileURLToPath(new URL('../../examples/files/office/', import.meta.url));
+  const page = await opened(readdirSync(sample).map(name => file(name, readFileSync(sample + name))));
+  const choose = async period => {
+    await page.fill('#q-period', period);
+    await page.locator('#q-period').blur();
+    await answered(page);
+  };
+  await choose('2025-26 H1');
+  assert.equal(await page.getAttribute('#q-period', 'aria-invalid'), 'true');
+  await choose('2025-26 Q3');
+  assert.match(await page.innerText('.sg-preview'), /Not for publication[^]*2 of 3[^]*£22,350\.00/);
+  assert.doesNotMatch(await page.innerText('main'), /Before you publish|What is missing/);
+  await assertAccessible(page);
+  const [word] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', {name: 'Save the paper'}).click()]);
+  assert.equal(word.suggestedFilename(), 'board-paper-2025-26-Q3.docx');
+  await choose('');
+  assert.match(await page.innerText('main'), /What is missing/);
+});

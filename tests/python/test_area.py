@@ -6,6 +6,7 @@ import json
 import os
 import pathlib
 import pickle
+import tempfile
 import unittest
 import warnings
 
@@ -498,6 +499,22 @@ class ChecklistTest(unittest.TestCase):
         record = make_incident('2026-06-01')
         self.assertIn('r-1', LEEDS.year([record]).answer('2026-12-22'))
         self.assertEqual(json.loads(LEEDS.report([record], year='2026-27').to_json())['year'], '2026-27')
+        self.assertTrue(json.loads(LEEDS.report([record], period='2026-27 Q3').to_json())['period']['so_far'])
+
+    def test_an_area_reads_files_with_its_own_packs(self):
+        home = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (home / 'own.yaml').write_text('safeguard-pack: 1\nid: own\noverlays: rutland\nin-force: {from: 2025-04-01}\n'
+                                       'timescales: {rapid-review: 10 working days, assessment: 20 working days}\n')
+        (home / 'office').mkdir()
+        (home / 'office' / 'incidents.csv').write_text('Ref,Became known,Notified,Rapid review sent\n'
+                                                       'S1,02/06/2025,05/06/2025,20/06/2025\n')
+        (home / 'list.csv').write_text('Child ID,Assessment start date,Assessment completion date\n1,02/06/2025,\n')
+        for packs, n_late in ((None, 0), (home / 'own.yaml', 1)):
+            area = Safeguard.Area.open('rutland', packs=packs, now=NOW)
+            paper = json.loads(area.report(home / 'office', period='2025-26 Q1').to_json())
+            self.assertEqual('missed_timescales' in paper['tables'], bool(n_late))
+            self.assertEqual('rapid review of S1' in area.year(home / 'office').answer('2025-07-01'), bool(n_late))
+            self.assertEqual(len(area.caseload(home / 'list.csv', year='2025-07-10').overdue), n_late)
 
 
 class MixedEventsTest(unittest.TestCase):

@@ -24,6 +24,8 @@ class Report(OfficeSubject):
 
     `answer` and the tables are for the business unit only. Publish only the output of `to_docx()`, `to_html()` and
     `to_csv()`.
+
+    With a `period`, such as '2025-26 Q3' or 'October 2025', it is a board paper instead. Do not publish any of that.
     """
     __module__ = 'safeguard'
     _VERB = 'report'
@@ -39,6 +41,8 @@ class Report(OfficeSubject):
                            'returns': name_each(given)[len(found):], 'folders': [one.folder for one in given]})
 
     def __repr__(self) -> str:
+        if 'period' in self.answer:
+            return f'<safeguard.Report: Board paper for {self.answer["period"]["name"]}>'
         return f'<safeguard.Report: Yearly (annual) report {self.answer["year"]}, {len(self.missing)} missing>'
 
     def _repr_html_(self) -> str:

@@ -15,7 +15,7 @@ find_sums (guint id, gpointer user_data)
 }
 
 static GArray *
-list_year_counts (const SafeguardReportSums *sums)
+list_year_counts (const SafeguardYearlyReport *report, const SafeguardReportSums *sums)
 {
   GArray *listed = g_array_new (FALSE, FALSE, sizeof (SafeguardReportYearCount));
 
@@ -23,9 +23,10 @@ list_year_counts (const SafeguardReportSums *sums)
     for (guint i = 0; i < sums->lists[year]->len; i++)
       {
         const Count *count = sums->lists[year]->pdata[i];
-        SafeguardReportYearCount one
-            = {count->is_known ? count->value : NAN, year == 0, count->is_hidden,
-               count->fellows != NULL, count->is_indicator && !count->is_yearly_total};
+        SafeguardReportYearCount one = {count->is_known ? count->value : NAN, year == 0,
+                                        count->is_hidden, count->fellows != NULL,
+                                        safeguard_report_is_board_paper (report)
+                                            || (count->is_indicator && !count->is_yearly_total)};
 
         g_array_append_val (listed, one);
       }
@@ -57,5 +58,5 @@ safeguard_report_suppress_counts (const SafeguardYearlyReport *self,
         g_hash_table_add (labels, (gpointer)count->label);
     }
 
-  return list_year_counts (sums);
+  return list_year_counts (self, sums);
 }

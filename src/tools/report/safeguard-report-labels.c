@@ -80,6 +80,7 @@ safeguard_label_kind_of_column (const char *id)
       {"indicator", SAFEGUARD_LABEL_TOPIC}, {"purpose", SAFEGUARD_LABEL_PURPOSE},
       {"source", SAFEGUARD_LABEL_SOURCE},   {"how", SAFEGUARD_LABEL_METHOD},
       {"provisional", SAFEGUARD_LABEL_OWN}, {"checked", SAFEGUARD_LABEL_OWN},
+      {"change", SAFEGUARD_LABEL_OWN},      {"caveat", SAFEGUARD_LABEL_OWN},
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (columns); i++)

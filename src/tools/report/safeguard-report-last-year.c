@@ -199,7 +199,8 @@ safeguard_report_take_last_year (SafeguardYearlyReport *self, const char *name, 
 
   if (document == NULL)
     safeguard_report_note (self, name, safeguard_report_explain_error (self, error));
-  else if (g_strcmp0 (safeguard_report_get_text (root, "year"), before) != 0)
+  else if (g_strcmp0 (safeguard_report_get_text (root, "year"), before) != 0
+           || safeguard_report_get_node (root, "period") != NULL)
     safeguard_report_note (self, name,
                            safeguard_report_print (self, "it is not the report for %s", before));
   else

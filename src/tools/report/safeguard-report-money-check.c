@@ -140,11 +140,12 @@ describe_unchecked (SafeguardYearlyReport *self)
       name_parts (self, self->unchecked));
 }
 
-/* Finance has no totals until the year has ended. */
+/* Finance has no totals until the year has ended, and none for a board paper's period. */
 static SafeguardFundParts
 find_wanted (const SafeguardYearlyReport *self)
 {
-  gboolean has_ended = self->today > safeguard_financial_year_end ((gint)self->year);
+  gboolean has_ended = self->today > safeguard_financial_year_end ((gint)self->year)
+                       && !safeguard_report_is_board_paper (self);
 
   return safeguard_fund_checks_select (self->checks, SAFEGUARD_CHECK_DISAGREES)
          | (has_ended && self->has_money

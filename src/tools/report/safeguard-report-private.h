@@ -47,6 +47,13 @@ gboolean safeguard_report_topic_is_required (SafeguardProvision *topic);
 typedef struct _SafeguardIncidentNames SafeguardIncidentNames;
 typedef struct _SafeguardReportProof SafeguardReportProof;
 
+/* The quarter or month of a board paper. */
+typedef struct
+{
+  SafeguardDayNumber first, last;
+  const char *name, *heading; /* "2025-26 Q3" and "Q3" */
+} SafeguardReportPeriod;
+
 /* Texts belong to it. Immutable once it is made. */
 typedef struct
 {
@@ -70,13 +77,24 @@ typedef struct
   gboolean is_money_checked;
   SafeguardFundParts unchecked, given; /* of the figures that are published */
   const char *money_caveat;            /* what the report says about those, or NULL */
+  /* The rest are only for a board paper. */
+  SafeguardReportPeriod period, previous;
+  SafeguardQuarter quarter; /* of its indicators */
+  gboolean has_danger;
 } SafeguardYearlyReport;
+
+static inline gboolean
+safeguard_report_is_board_paper (const SafeguardYearlyReport *self)
+{
+  return self->period.first != 0;
+}
 
 typedef struct
 {
   SafeguardCatalogue *catalogue;
-  const char *area; /* may be NULL */
-  const char *year; /* "2025-26"; NULL: that of the records */
+  const char *area;   /* may be NULL */
+  const char *year;   /* "2025-26"; NULL: that of the records */
+  const char *period; /* a quarter or month, for a board paper; or NULL */
   SafeguardDayNumber today;
   SafeguardInput *const *returns; /* the council's returns; it ends in NULL */
   SafeguardMonitor *monitor;      /* of reading the returns */
@@ -115,6 +133,11 @@ GBytes *safeguard_report_write_workbook (const SafeguardYearlyReport *self, GErr
 
 /* Replaces a suppressed number, whether it is small or would reveal a small one. */
 #define SAFEGUARD_REPORT_SUPPRESSED "*"
+#define SAFEGUARD_REPORT_SUPPRESSED_NOTE                                                           \
+  SAFEGUARD_REPORT_SUPPRESSED                                                                      \
+  " Numbers from 1 to 5 are not shown, nor is any figure that would reveal them."
+#define SAFEGUARD_REPORT_BLANK_NOTE                                                                \
+  "A blank cell means that no figure was recorded. It does not mean zero."
 
 /* The public tables, as SafeguardListing. Internal tables and private labels are removed, and small
  * numbers are suppressed across all tables together. (transfer full) */

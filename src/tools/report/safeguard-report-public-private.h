@@ -55,6 +55,20 @@ safeguard_report_is_change (const SafeguardListingColumn *column)
   return g_str_has_suffix (column->id, "change") || g_str_has_prefix (column->id, "change_");
 }
 
+/* Whether it is the count two columns before it, as a percentage of the count just before it. */
+static inline gboolean
+safeguard_report_is_share_of_counts (const SafeguardListingColumn *column)
+{
+  return g_str_equal (column->id, "percent") || g_str_equal (column->id, "percent_before");
+}
+
+/* The year of the quarters in the table of percentages. */
+static inline guint
+safeguard_report_get_shares_year (const SafeguardYearlyReport *self)
+{
+  return safeguard_report_is_board_paper (self) ? self->quarter.year : self->year;
+}
+
 static inline gboolean
 safeguard_report_holds_counts (const SafeguardListingColumn *column)
 {

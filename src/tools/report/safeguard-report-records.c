@@ -427,6 +427,8 @@ read_file (Reader *self, GBytes *bytes, GError **error)
   const SafeguardNode *entries = safeguard_report_get_node (root, "entries");
   const SafeguardNode *events = safeguard_report_get_node (root, "events");
 
+  if (entries != NULL && safeguard_report_is_board_paper (self->making->report))
+    return "a board paper needs the fund as a stored record or a ledger";
   if (entries != NULL && self->records->entries->len > 0)
     return "another file already has the fund's transactions";
   if (entries != NULL)

@@ -10,8 +10,8 @@
 
 #define HINT_CASELOAD SAFEGUARD_HINT ("open-caseload", "open the returns as a caseload.")
 
-static void
-put_number (SafeguardListing *listing, gint64 number)
+void
+safeguard_report_put_suppressed (SafeguardListing *listing, gint64 number)
 {
   if (number == SAFEGUARD_ACTIVITY_SUPPRESSED)
     safeguard_listing_put_text (listing, SAFEGUARD_REPORT_SUPPRESSED);
@@ -52,25 +52,31 @@ list_activity (SafeguardYearlyReport *report,
       safeguard_report_add_row_id (listing,
                                    row->in_part ? SAFEGUARD_REPORT_ROW_PART_OF_YEAR : "whole_year");
       safeguard_listing_put_text (listing, what);
-      put_number (listing, row->last_year);
-      put_number (listing, row->number);
+      safeguard_report_put_suppressed (listing, row->last_year);
+      safeguard_report_put_suppressed (listing, row->number);
     }
+}
+
+void
+safeguard_report_note_errors_in_returns (SafeguardYearlyReport *self, SafeguardCaseload *returns)
+{
+  g_autoptr (GListModel) issues = safeguard_caseload_get_issues (returns);
+  guint n_issues = g_list_model_get_n_items (issues);
+
+  if (n_issues > 0)
+    g_ptr_array_add (
+        self->notes,
+        (char *)safeguard_report_print (
+            self, "Data errors in the returns: %u. To list them, " HINT_CASELOAD, n_issues));
 }
 
 void
 safeguard_report_add_returns (const SafeguardReportMaking *self)
 {
-  g_autoptr (GListModel) issues = safeguard_caseload_get_issues (self->returns);
-  guint n_issues = g_list_model_get_n_items (issues);
-
   safeguard_report_begin_section (self->report, "returns", "Children's social care");
   list_activity (self->report, self->returns, FALSE);
   list_activity (self->report, self->returns, TRUE);
   if (safeguard_report_count_rows (self->report, "returns", NULL) == 0)
     safeguard_report_miss (self->report, "returns that cover this year", "The local authority");
-  if (n_issues > 0)
-    g_ptr_array_add (self->report->notes,
-                     (char *)safeguard_report_print (
-                         self->report,
-                         "Data errors in the returns: %u. To list them, " HINT_CASELOAD, n_issues));
+  safeguard_report_note_errors_in_returns (self->report, self->returns);
 }

@@ -13,7 +13,7 @@ typedef struct
 {
   SafeguardYearlyReport *report;
   const SafeguardYearRecords *records;
-  SafeguardYearAsked asked; /* on the last day of the year */
+  SafeguardYearAsked asked; /* on the last day of the year, or on a board paper's date */
   SafeguardDayNumber first, last;
   SafeguardCaseload *returns; /* may be NULL */
 } SafeguardReportMaking;
@@ -45,6 +45,8 @@ typedef enum
 
 /* The report keeps the text. */
 #define safeguard_report_print(self, ...) safeguard_texts_print ((self)->texts, __VA_ARGS__)
+/* An empty list of SafeguardReportSection. (transfer full) */
+GArray *safeguard_report_sections_new (void);
 /* Tables go into the section that was begun last. It is borrowed until the next is begun. */
 SafeguardReportSection *
 safeguard_report_begin_section (SafeguardYearlyReport *self, const char *id, const char *title);
@@ -98,6 +100,8 @@ gboolean safeguard_report_has_other_records (const SafeguardYearlyReport *self);
 
 /* Each adds the sections of its name. */
 void safeguard_report_add_priorities (const SafeguardReportMaking *self);
+/* FALSE if the dates that make an action overdue are withheld. */
+gboolean safeguard_report_can_count_overdue (const SafeguardReportMaking *self);
 void safeguard_report_add_recommendations (const SafeguardReportMaking *self);
 void safeguard_report_add_reviews (const SafeguardReportMaking *self);
 void safeguard_report_add_audits (const SafeguardReportMaking *self);
@@ -105,6 +109,10 @@ void safeguard_report_add_training (const SafeguardReportMaking *self);
 void safeguard_report_add_feedback (const SafeguardReportMaking *self);
 void safeguard_report_add_activity (const SafeguardReportMaking *self);
 void safeguard_report_add_returns (const SafeguardReportMaking *self);
+/* @number may be one of the caseload's marks for an unknown or suppressed count. */
+void safeguard_report_put_suppressed (SafeguardListing *listing, gint64 number);
+void safeguard_report_note_errors_in_returns (SafeguardYearlyReport *self,
+                                              SafeguardCaseload *returns);
 void safeguard_report_add_money (const SafeguardReportMaking *self);
 void safeguard_report_add_meetings (const SafeguardReportMaking *self);
 void safeguard_report_add_attendance (const SafeguardReportMaking *self);

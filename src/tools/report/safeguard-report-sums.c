@@ -524,7 +524,7 @@ add_years (Sums *self,
       may_be_open[row] = one == NULL || one->kind == SAFEGUARD_INDICATOR_ON_THE_DAY;
       for (guint i = 0; i < 2; i++)
         {
-          Count *count = years[2 * row + i] = grid[3 * row + 1 + i];
+          Count *count = years[2 * row + i] = grid[listing->columns->len * row + 1 + i];
 
           if (count == NULL)
             {
@@ -570,8 +570,11 @@ add_table (Sums *self,
   const SafeguardListing *listing = table->listing;
   guint height = safeguard_listing_get_n_rows (listing), width = listing->columns->len;
   g_autofree Count **grid = g_new0 (Count *, (gsize)height * width + 1);
+  /* A board paper compares two quarters as the yearly report compares two years. */
+  gboolean has_quarters = safeguard_report_is_board_paper (report);
   gboolean has_years
-      = width == 3 && g_str_equal (safeguard_report_get_column (listing, 1)->id, "last_year");
+      = has_quarters
+        || (width == 3 && g_str_equal (safeguard_report_get_column (listing, 1)->id, "last_year"));
 
   for (guint i = 0; i < height * width; i++)
     {
@@ -590,11 +593,11 @@ add_table (Sums *self,
     }
   if (has_years)
     add_years (self, listing, grid,
-               report->records != NULL && g_str_equal (listing->id, "activity")
+               report->records != NULL && !has_quarters && g_str_equal (listing->id, "activity")
                    ? report->records->indicators
                    : NULL,
                report->year);
-  for (guint column = 1; has_years && column < width; column++)
+  for (guint column = 1; has_years && column <= 2; column++)
     add_named_parts (self, &grid[column], height, width);
   for (guint i = 0; i < height * width; i++)
     {

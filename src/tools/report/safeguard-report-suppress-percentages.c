@@ -111,6 +111,23 @@ reveals_exact_part (const Row *row, double whole)
   return 2 * row->slack * whole / 100 < 2;
 }
 
+/* The quarter of the earlier column in the table of counts. */
+static guint
+get_earlier_quarter (const SafeguardYearlyReport *report)
+{
+  return safeguard_report_is_board_paper (report) ? report->quarter.number - 1 : 0;
+}
+
+/* Whether the table of counts shows the figure of @whole for @quarter. */
+static gboolean
+is_shown (const SafeguardYearlyReport *report, const SafeguardYearIndicator *whole, guint quarter)
+{
+  if (safeguard_report_is_board_paper (report))
+    return quarter == get_earlier_quarter (report) || quarter == report->quarter.number;
+
+  return whole->kind == SAFEGUARD_INDICATOR_ON_THE_DAY && quarter % LAST_QUARTER == 0;
+}
+
 /* A published denominator reveals the part, which can then be subtracted from other counts. */
 static gboolean
 leaves_few (const Shares *self, const Row *row, guint quarter, double whole)
@@ -120,7 +137,7 @@ leaves_few (const Shares *self, const Row *row, guint quarter, double whole)
   if (isnan (part) || !reveals_exact_part (row, whole))
     return FALSE;
   SAFEGUARD_ARRAY_FOREACH (const SafeguardReportYearCount, other, self->counts)
-    if (other->is_activity && other->is_last_year == (quarter == 0)
+    if (other->is_activity && other->is_last_year == (quarter == get_earlier_quarter (self->report))
         && (safeguard_report_is_small (fabs (part - other->value))
             || safeguard_report_is_small (whole - part - other->value)))
       return TRUE;
@@ -140,7 +157,7 @@ leaves_few (const Shares *self, const Row *row, guint quarter, double whole)
 static gboolean
 reveals_with_indicator (const Shares *self, const Row *row, const SafeguardYearIndicator *whole)
 {
-  guint year = self->report->year;
+  guint year = safeguard_report_get_shares_year (self->report);
   gboolean tells = FALSE;
 
   for (guint i = 0; i < N_QUARTERS && whole->kind != SAFEGUARD_INDICATOR_PERCENT; i++)
@@ -165,7 +182,7 @@ reveals_with_indicator (const Shares *self, const Row *row, const SafeguardYearI
         return FALSE;
 
       gboolean is_on_the_day = whole->kind == SAFEGUARD_INDICATOR_ON_THE_DAY;
-      gboolean has_column = is_on_the_day && i % LAST_QUARTER == 0;
+      gboolean has_column = is_shown (self->report, whole, i);
 
       /* The quarters of a yearly sum are not published, so one can be found only if few
        * denominators fit. */
@@ -240,6 +257,6 @@ safeguard_report_suppress_shares (const SafeguardYearlyReport *self,
     }
   for (guint i = 0; i < rows->len; i++)
     if (reveals_small_number (&all, &g_array_index (rows, Row, i)))
-      for (guint quarter = 0; quarter < N_QUARTERS; quarter++)
-        safeguard_report_hide (safeguard_listing_get_cell (shares, i, quarter + 1));
+      for (guint column = 1; column < shares->columns->len; column++)
+        safeguard_report_hide (safeguard_listing_get_cell (shares, i, column));
 }

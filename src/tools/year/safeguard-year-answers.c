@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Finds a year's tables by name, and writes the whole year as JSON. */
+#include "safeguard-year-missed-private.h"
 #include "safeguard-year-overview-private.h"
 #include "safeguard-year-rules-private.h"
 

@@ -88,6 +88,18 @@ format_change (const SafeguardYearIndicator *indicator, const SafeguardYearChang
   return g_string_free (said, FALSE);
 }
 
+char *
+safeguard_year_indicator_describe_change (const SafeguardYearIndicator *self,
+                                          SafeguardQuarter quarter,
+                                          int quarters_before)
+{
+  SafeguardYearChange change;
+
+  return safeguard_year_indicator_find_change (self, quarter, quarters_before, &change)
+             ? format_change (self, &change)
+             : NULL;
+}
+
 static void
 put_change (SafeguardListing *listing,
             const SafeguardYearIndicator *indicator,
@@ -96,10 +108,7 @@ put_change (SafeguardListing *listing,
 {
   SafeguardYearFigure then = safeguard_year_indicator_get_figure (
       indicator, safeguard_quarter_from_count (safeguard_quarter_to_count (quarter) - before));
-  SafeguardYearChange change;
-  g_autofree char *said = safeguard_year_indicator_find_change (indicator, quarter, before, &change)
-                              ? format_change (indicator, &change)
-                              : NULL;
+  g_autofree char *said = safeguard_year_indicator_describe_change (indicator, quarter, before);
 
   safeguard_listing_put_number (listing, then.state == SAFEGUARD_FIGURE_GIVEN, then.value);
   safeguard_listing_put_text (listing, said);

@@ -43,6 +43,7 @@ SafeguardDayNumber safeguard_year_find_start (const SafeguardYearRecords *record
 /* Quarters counted from the year 0, so that they can be compared and subtracted. */
 int safeguard_quarter_to_count (SafeguardQuarter self);
 SafeguardQuarter safeguard_quarter_from_count (int count);
+SafeguardQuarter safeguard_quarter_from_day (SafeguardDayNumber day);
 /* "2025-26 Q3"; (transfer full) */
 char *safeguard_quarter_to_text (SafeguardQuarter self);
 /* The last quarter that has ended, within the years of the records. FALSE if their figures begin

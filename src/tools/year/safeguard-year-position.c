@@ -188,6 +188,17 @@ safeguard_quarter_from_count (int count)
   return (SafeguardQuarter){(guint)count / 4, (guint)count % 4 + 1};
 }
 
+SafeguardQuarter
+safeguard_quarter_from_day (SafeguardDayNumber day)
+{
+  guint year, month, of_month;
+
+  /* January is in the fourth quarter of the previous year. */
+  safeguard_day_number_to_ymd (day, &year, &month, &of_month);
+
+  return safeguard_quarter_from_count ((int)(4 * year + (month - 1) / 3) - 1);
+}
+
 char *
 safeguard_quarter_to_text (SafeguardQuarter self)
 {
@@ -207,7 +218,6 @@ safeguard_year_find_quarter (const SafeguardYearRecords *records,
                              SafeguardQuarter *out)
 {
   int first = G_MAXINT, last = safeguard_quarter_to_count ((SafeguardQuarter){records->year, 4});
-  guint year, month, day;
 
   for (guint i = 0; i < records->indicators->len; i++)
     {
@@ -223,9 +233,8 @@ safeguard_year_find_quarter (const SafeguardYearRecords *records,
   if (first == G_MAXINT && records->indicators->len > 0)
     first = last - 3;
 
-  /* The quarter before tomorrow's. January is in the fourth quarter of the previous year. */
-  safeguard_day_number_to_ymd (on + 1, &year, &month, &day);
-  last = MIN (last, (int)(4 * year + (month - 1) / 3) - 2);
+  /* The quarter before tomorrow's. */
+  last = MIN (last, safeguard_quarter_to_count (safeguard_quarter_from_day (on + 1)) - 1);
   *out = safeguard_quarter_from_count (last);
 
   return last >= first;

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Serious incidents in the tables and the summary. */
 #include "safeguard-year-area-records-private.h"
+#include "safeguard-year-missed-private.h"
 
-/* They are the business of the three safeguarding partners. */
-static gboolean
-is_asked_for (const SafeguardYearAsked *asked)
+gboolean
+safeguard_year_asks_for_incidents (const SafeguardYearAsked *asked)
 {
   return safeguard_year_asks_for_partnership (asked)
          && (asked->owner == NULL || safeguard_year_asks_for_partner (asked));
@@ -46,7 +46,7 @@ safeguard_year_list_incidents (const SafeguardYearAsked *asked)
   };
   SafeguardListing *listing = safeguard_listing_new ("incidents", "Serious incidents", columns);
   const GArray *incidents = asked->records->incidents;
-  guint n = is_asked_for (asked) ? incidents->len : 0;
+  guint n = safeguard_year_asks_for_incidents (asked) ? incidents->len : 0;
 
   for (guint i = 0; i < n; i++)
     {
@@ -70,9 +70,8 @@ safeguard_year_list_incidents (const SafeguardYearAsked *asked)
   return listing;
 }
 
-/* Whether it has no step left, and so need not be evaluated for the summary. */
-static gboolean
-is_finished (const SafeguardYearIncident *incident, SafeguardDayNumber on)
+gboolean
+safeguard_year_incident_is_finished (const SafeguardYearIncident *incident, SafeguardDayNumber on)
 {
   return safeguard_year_has_come (incident->notified, on)
          && safeguard_year_has_come (incident->rapid_review, on)
@@ -84,14 +83,14 @@ void
 safeguard_year_add_due_incidents (const SafeguardYearAsked *asked, GArray *owed)
 {
   const GArray *incidents = asked->records->incidents;
-  guint n = is_asked_for (asked) ? incidents->len : 0;
+  guint n = safeguard_year_asks_for_incidents (asked) ? incidents->len : 0;
 
   for (guint i = 0; i < n; i++)
     {
       const SafeguardYearIncident *incident = &g_array_index (incidents, SafeguardYearIncident, i);
       SafeguardYearIncidentJudged judged;
 
-      if (incident->record != NULL || is_finished (incident, asked->on)
+      if (incident->record != NULL || safeguard_year_incident_is_finished (incident, asked->on)
           || !safeguard_year_judge_incident (asked, incident, &judged))
         continue;
 
@@ -108,17 +107,16 @@ safeguard_year_add_due_incidents (const SafeguardYearAsked *asked, GArray *owed)
 void
 safeguard_year_report_incident_gaps (const SafeguardYearAsked *asked, GPtrArray *lines)
 {
-  static const char *const names[] = {"notification", "rapid review", "local review"};
   g_autoptr (GPtrArray) texts = g_ptr_array_new_with_free_func (g_free);
   const GArray *incidents = asked->records->incidents;
-  guint n = is_asked_for (asked) ? incidents->len : 0;
+  guint n = safeguard_year_asks_for_incidents (asked) ? incidents->len : 0;
 
   for (guint i = 0; i < n; i++)
     {
       const SafeguardYearIncident *incident = &g_array_index (incidents, SafeguardYearIncident, i);
       SafeguardYearIncidentJudged judged;
 
-      if (incident->record != NULL || is_finished (incident, asked->on)
+      if (incident->record != NULL || safeguard_year_incident_is_finished (incident, asked->on)
           || !safeguard_year_judge_incident (asked, incident, &judged))
         continue;
 
@@ -127,7 +125,7 @@ safeguard_year_report_incident_gaps (const SafeguardYearAsked *asked, GPtrArray 
 
       for (guint step = 0; step < G_N_ELEMENTS (steps); step++)
         if (steps[step]->may_be_overdue)
-          g_ptr_array_add (texts, g_strdup_printf ("%s of %s", names[step],
+          g_ptr_array_add (texts, g_strdup_printf ("%s of %s", safeguard_timed_step_get_name (step),
                                                    safeguard_year_name (incident->ref, NULL)));
       g_free (judged.note);
     }

@@ -44,7 +44,7 @@ import keyword
 
 from gi import docstring
 from gi.module import get_introspection_module
-from gi.overrides import safeguard_area, safeguard_danger, safeguard_due, safeguard_enums
+from gi.overrides import safeguard_area, safeguard_danger, safeguard_due, safeguard_enums, safeguard_office
 from gi.overrides import safeguard_frames as frames
 from gi.overrides import safeguard_shown as shown
 from gi.overrides import safeguard_values as values
@@ -451,6 +451,7 @@ _adapt_namespace()
 safeguard_area.adapt()
 safeguard_due.adapt()
 _raw.Report.read = staticmethod(values.with_one_path(_raw.Report.read))
+safeguard_office.adapt()
 
 
 # --- what is asked by the thousand

@@ -88,7 +88,7 @@ class Office {
   /** @type {string | null} the area of the partnership, once it has been chosen or used */
   area = null;
   /** The choices on the two screens. An empty date means today. */
-  chosen = {on: '', owner: '', group: '', table: 'actions', year: ''};
+  chosen = {on: '', owner: '', group: '', table: 'actions', year: '', period: ''};
 
   /**
    * Adds files. A file replaces an open one with the same name.

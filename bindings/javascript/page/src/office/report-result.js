@@ -31,7 +31,7 @@ export function missingSections({missing}) {
  * @param {Report['withheld']} labels
  * @param {() => void} changed
  */
-function approvals(labels, changed) {
+export function approvals(labels, changed) {
   const boxes = labels.map(({approve_with: line}, index) => element('input', {class: 'govuk-checkboxes__input', id: `label-${index}`,
     type: 'checkbox', checked: office.selected.has(line), change: () => office.selected.delete(line) || office.selected.set(line, line)}));
   const approve = () => {

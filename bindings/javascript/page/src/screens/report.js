@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-// The draft of the yearly report, from the same files as the year screen.
+// The draft of the yearly report, or a board paper, from the same files as the year screen.
 import {button, details, element, paragraph} from '../elements.js';
 import {makeField} from '../fields.js';
 import {DOCX, describeError, saveBase64} from '../files.js';
@@ -9,7 +9,7 @@ import {fill, jumpLink, labelled, subheading} from '../office/parts.js';
 import {capitalised} from '../records/step-fields.js';
 import {preview} from '../office/preview.js';
 import {givenAnswers, questionsForm} from '../office/questions.js';
-import {missingSections, publicationChecks} from '../office/report-result.js';
+import {approvals, missingSections, publicationChecks} from '../office/report-result.js';
 import {areaField, officeArea, officeScreen} from '../office/screen.js';
 import {totalsForm} from '../office/totals.js';
 import {dangerOf} from '../office/year-result.js';
@@ -21,6 +21,9 @@ import {saveFile} from '../record.js';
 /** @type {import('../types').Question} */
 const YEAR = {id: 'year', kind: 'text', ask: 'Which year is the report for?',
   hint: 'For example, 2025-26. Leave blank to use the year that most of your records cover.'};
+/** @type {import('../types').Question} */
+const PERIOD = {id: 'period', kind: 'text', ask: 'Which quarter or month is the paper for?',
+  hint: 'For example, 2025-26 Q3 or October 2025. Leave blank for the yearly report.'};
 
 /**
  * The year's answer shows whether a child is in danger.
@@ -29,9 +32,11 @@ const YEAR = {id: 'year', kind: 'text', ask: 'Which year is the report for?',
  */
 async function ask(tools) {
   const common = {on: tools.now().slice(0, 10), unread: office.unread, ...officeArea(tools) ? {policy: officeArea(tools)} : {}};
+  const period = office.chosen.period.trim();
+  const dates = period ? {period} : {year: office.chosen.year.trim() || null, csv: true};
   const [report, position] = await Promise.all([
-    tools.report([...office.files(), ...office.returns], {...common, year: office.chosen.year.trim() || null,
-      returns: office.returns.map(file => file.name), html: true, docx: true, csv: true}),
+    tools.report([...office.files(), ...office.returns], {...common, ...dates,
+      returns: office.returns.map(file => file.name), html: true, docx: true}),
     tools.year(office.files(), common)]);
   if (report.error)
     return {...report, dangerInFiles: position.error ? null : dangerOf(position)};
@@ -65,11 +70,16 @@ export const report = tools => officeScreen(tools, ({refresh, add}) => {
   const [top, checks, pages] = [element('div', {}), element('div', {}), element('div', {})];
   const restart = () => refresh(true);
   const fields = element('div', {});
-  const makeYearField = () => makeField(YEAR, office.chosen, (_, value) => {
-    office.chosen.year = String(value);
+  /** @param {'year' | 'period'} name */
+  const makeDateField = name => makeField(name === 'year' ? YEAR : PERIOD, office.chosen, (_, value) => {
+    office.chosen[name] = String(value);
     refresh();
   });
-  let year = makeYearField();
+  let year = makeDateField('year');
+  let period = makeDateField('period');
+  const periodField = element('div', {});
+  const paper = details('Write a paper for a quarter’s or month’s board', periodField);
+  paper.classList.add('sg-screen');
   const returns = fileField({id: 'returns', label: 'The council’s returns (optional)', accept: '.xlsx,.ods,.csv,.tsv,.txt,.xml',
     hint: 'The children in need census, Annex A or another list of children. The report only includes totals, not individual children.'},
   files => add(files, true));
@@ -87,10 +97,13 @@ export const report = tools => officeScreen(tools, ({refresh, add}) => {
     introduction: element('p', {class: 'govuk-body-l'}, 'Open your business unit’s files to draft the yearly report (also called the annual report).'),
     hint: 'Use the year’s records and last year’s saved figures, if you have them. '
       + 'Name each written section after its subject or agency, such as foreword.docx or police.txt.',
-    node: element('div', {}, top, settings, checks),
+    node: element('div', {}, top, paper, settings, checks),
     below: pages,
     makeFields() {
-      year = makeYearField();
+      year = makeDateField('year');
+      period = makeDateField('period');
+      paper.open ||= office.chosen.period !== '';
+      fill(periodField, period.node);
       fill(fields, year.node, areaField(tools, () => refresh()));
     },
     ask() {
@@ -100,6 +113,11 @@ export const report = tools => officeScreen(tools, ({refresh, add}) => {
       return ask(tools);
     },
     markField(error) {
+      if (error.path === 'period') {
+        paper.open = true;
+        period.show({...PERIOD, error: capitalised(describeError(error))});
+        return 'q-period';
+      }
       if (error.code !== 'impossible-date' || error.source)
         return null;
       settings.open = true;
@@ -109,24 +127,30 @@ export const report = tools => officeScreen(tools, ({refresh, add}) => {
     /** @param {Draft | null} draft */
     show(draft) {
       year.show(YEAR);
+      period.show(PERIOD);
       if (draft === null) {
         [top, checks, pages].forEach(part => fill(part));
         return null;
       }
       const {report: answer, position, unchecked} = draft;
-      const name = `yearly-report-${answer.year}`;
+      const isPaper = answer.period !== undefined;
+      const name = answer.period ? `board-paper-${answer.period.name.replaceAll(' ', '-')}` : `yearly-report-${answer.year}`;
+      const noun = isPaper ? 'paper' : 'report';
       fill(top, ...answer.notices.map(notice => paragraph(notice)),
         unchecked ? paragraph(`These files could not be checked for overdue work: ${unchecked}`, 'sg-screen') : null,
         element('div', {class: 'sg-buttons sg-screen'},
-          button('Save the Word draft', () => saveBase64(`${name}.docx`, answer.docx ?? '', DOCX), true),
+          button(isPaper ? 'Save the paper (Word)' : 'Save the Word draft', () => saveBase64(`${name}.docx`, answer.docx ?? '', DOCX), true),
           position && button('See what is overdue', () => tools.go('year'))),
-        element('p', {class: 'govuk-body sg-screen'}, jumpLink('Go to the preview of the report', 'preview')),
-        questionsForm(answer.questions, 'Anything that depends on these is left out of the report until you answer.', restart),
+        element('p', {class: 'govuk-body sg-screen'}, jumpLink(`Go to the preview of the ${noun}`, 'preview')),
+        questionsForm(answer.questions, `Anything that depends on these is left out of the ${noun} until you answer.`, restart),
         totalsForm(answer.wanted_totals, restart),
         givenAnswers(tools.now().slice(0, 10), restart));
-      fill(checks, missingSections(answer), publicationChecks(answer, restart), otherFormats(answer, name));
-      fill(pages, subheading('Preview of the report', 'preview'),
-        paragraph('The Word draft also has prompts where people must write.', 'sg-screen'), preview(answer.html ?? ''));
+      if (isPaper)
+        fill(checks, answer.withheld.length === 0 ? null : approvals(answer.withheld, restart));
+      else
+        fill(checks, missingSections(answer), publicationChecks(answer, restart), otherFormats(answer, name));
+      fill(pages, subheading(`Preview of the ${noun}`, 'preview'),
+        isPaper ? null : paragraph('The Word draft also has prompts where people must write.', 'sg-screen'), preview(answer.html ?? ''));
       return answer.summary.headline;
     },
     danger: (/** @type {Draft} */ {position}) => position && dangerOf(position),

@@ -34,7 +34,7 @@ const FOR_PARTNERSHIPS = [
   {address: 'process', title: 'Follow a process', says: 'A multi-agency audit, a task and finish group or other work'},
   {address: 'partnership', title: 'Track posts and duties', says: 'Who holds each post, and which duties are due'},
   {address: 'year', title: 'Track your partnership’s year', says: 'What is overdue in your business unit’s spreadsheets'},
-  {address: 'report', title: 'Prepare your yearly report', says: 'A draft in Word, and what is still missing'},
+  {address: 'report', title: 'Prepare your yearly report', says: 'A draft in Word, or a paper for each quarter’s board'},
   {address: 'caseload', title: 'Check your caseload', says: 'Overdue work and trends in your council’s data'},
   {address: 'search', title: 'Search the rules', says: 'Find a timescale, duty or definition, with its source'},
   {address: 'rules', title: 'Use your own rules', says: 'Change what differs in your area, and share a copy of this page'},

@@ -1,0 +1,450 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The first page of a board paper: what needs attention, what is clear, and what is not known. */
+#include "safeguard-board-private.h"
+
+#include "safeguard-compare-private.h"
+#include "safeguard-funding-private.h"
+#include "safeguard-join-private.h"
+#include "safeguard-report-public-private.h"
+#include "safeguard-year-missed-private.h"
+
+typedef struct
+{
+  const SafeguardReportMaking *making;
+  SafeguardYearlyReport *report;
+  SafeguardListing *points;
+  const char *topic;
+  const char *date; /* of the position */
+} Page;
+
+G_GNUC_PRINTF (3, 4)
+static void
+add_point (Page *self, const char *status, const char *format, ...)
+{
+  va_list arguments;
+
+  va_start (arguments, format);
+
+  g_autofree char *text = g_strdup_vprintf (format, arguments);
+
+  va_end (arguments);
+  text[0] = g_ascii_toupper (text[0]);
+  safeguard_listing_put_text (self->points, self->topic);
+  safeguard_listing_put_text (self->points, status);
+  safeguard_listing_put_text (self->points, text);
+}
+
+/* Says why nothing is known about @what, which comes from tables of @kind. */
+static void
+add_unknown (Page *self, const char *what, const char *kind)
+{
+  add_point (self, SAFEGUARD_BOARD_NOT_KNOWN,
+             safeguard_year_records_withholds (self->making->records, kind, NULL)
+                 ? "%s: some of the records are in doubt, so they are left out."
+                 : "%s: the files have no records of these.",
+             what);
+}
+
+static const char *
+name_agency (const Page *self, const char *agency)
+{
+  return safeguard_year_name (
+      safeguard_report_decide_label (self->report, SAFEGUARD_LABEL_AGENCY, agency).text,
+      "another agency");
+}
+
+/* The year's own sentences give the records' ids, so they are only for the business unit. */
+static void
+add_dangers (Page *self)
+{
+  g_autoptr (GPtrArray) lines = g_ptr_array_new_with_free_func (g_free);
+
+  self->topic = "danger";
+  self->report->has_danger = safeguard_year_report_dangers (&self->making->asked, lines, lines);
+  if (self->report->has_danger)
+    add_point (self, SAFEGUARD_BOARD_NEEDS_ATTENTION,
+               "On %s, a record showed that a child may be in danger. Check it now, and call 999 "
+               "if a child is in danger.",
+               self->date);
+  else if (lines->len > 0)
+    add_point (self, SAFEGUARD_BOARD_NEEDS_ATTENTION,
+               "On %s, a record had urgent work to protect a child. Check today that it was done.",
+               self->date);
+  for (guint i = 0; i < lines->len; i++)
+    g_ptr_array_insert (self->report->notes, (gint)i,
+                        (char *)safeguard_report_print (self->report, "As at %s: %s", self->date,
+                                                        (const char *)lines->pdata[i]));
+}
+
+/* --- missed timescales */
+
+static const struct
+{
+  const char *one, *many, *done;
+} steps[SAFEGUARD_N_TIMED_STEPS] = {
+    [SAFEGUARD_TIMED_NOTIFICATION]
+    = {"notification of a serious incident", "notifications of serious incidents", "sent"},
+    [SAFEGUARD_TIMED_RAPID_REVIEW] = {"rapid review", "rapid reviews", "sent"},
+    [SAFEGUARD_TIMED_LOCAL_REVIEW] = {"local review", "local reviews", "published"},
+    [SAFEGUARD_TIMED_DISPUTE] = {"dispute", "disputes", "resolved"},
+};
+
+/* Each step is about a child, so a small number is not shown. */
+static const char *
+count_steps (Page *self, SafeguardTimedStep step, guint n)
+{
+  return safeguard_report_is_small (n)
+             ? safeguard_report_print (self->report, "At least one %s was", steps[step].one)
+             : safeguard_report_print (self->report, "%u %s were", n, steps[step].many);
+}
+
+/* Returns whether it added a point. */
+static gboolean
+describe_step (Page *self, const GArray *missed, SafeguardTimedStep step)
+{
+  guint n_overdue = 0, n_late = 0, n_unknown = 0;
+
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearMissed, one, missed)
+    if (one->step == step)
+      ++*(one->timing == SAFEGUARD_YEAR_TIMING_LATE        ? &n_overdue
+          : one->timing == SAFEGUARD_YEAR_TIMING_DONE_LATE ? &n_late
+                                                           : &n_unknown);
+  if (n_overdue > 0)
+    add_point (self, SAFEGUARD_BOARD_NEEDS_ATTENTION, "%s overdue on %s.",
+               count_steps (self, step, n_overdue), self->date);
+  if (n_late > 0)
+    add_point (self, SAFEGUARD_BOARD_NEEDS_ATTENTION, "%s %s late in this period.",
+               count_steps (self, step, n_late), steps[step].done);
+  if (n_unknown > 0)
+    add_point (self, SAFEGUARD_BOARD_NOT_KNOWN,
+               "The records do not show whether every %s met its timescale.", steps[step].one);
+
+  return n_overdue + n_late + n_unknown > 0;
+}
+
+static void
+add_timescales (Page *self)
+{
+  static const SafeguardListingColumn columns[] = {{"ref", "Ref"},
+                                                   {"step", "Step"},
+                                                   {"timing", "Timescale"},
+                                                   SAFEGUARD_REPORT_DAY ("due", "Due"),
+                                                   SAFEGUARD_REPORT_DAY ("done", "Done"),
+                                                   SAFEGUARD_YEAR_PLACE,
+                                                   {NULL}};
+  const SafeguardYearRecords *records = self->making->records;
+  g_autoptr (GArray) missed
+      = safeguard_year_find_missed (&self->making->asked, self->making->first);
+  SafeguardListing *listing = safeguard_report_begin_table (
+      self->report, "missed_timescales", "Missed timescales", columns, SAFEGUARD_REPORT_INTERNAL);
+  gboolean has_points = FALSE;
+
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearMissed, one, missed)
+    {
+      safeguard_listing_put_text (listing, one->ref);
+      safeguard_listing_put_text (listing, safeguard_timed_step_get_name (one->step));
+      safeguard_listing_put_text (listing, safeguard_year_timing_to_text (one->timing));
+      safeguard_listing_put_day (listing, one->due);
+      safeguard_year_put_past_day (listing, one->done, self->making->asked.on);
+      safeguard_year_put_place (listing, one->at);
+    }
+  self->topic = "incidents";
+  for (SafeguardTimedStep step = 0; step < SAFEGUARD_TIMED_DISPUTE; step++)
+    has_points |= describe_step (self, missed, step);
+  if (records->incidents->len == 0)
+    add_unknown (self, "Serious incidents and reviews", "incidents");
+  else if (!has_points)
+    add_point (self, SAFEGUARD_BOARD_CLEAR,
+               "No recorded incident or review missed its timescale in this period.");
+  self->topic = "disputes";
+  if (records->disputes->len == 0)
+    add_unknown (self, "Disputes", "disputes");
+  else if (!describe_step (self, missed, SAFEGUARD_TIMED_DISPUTE))
+    add_point (self, SAFEGUARD_BOARD_CLEAR,
+               "No recorded dispute missed its timescale in this period.");
+}
+
+/* --- actions */
+
+typedef struct
+{
+  guint before, now;
+} Overdue;
+
+static void
+count_overdue (Overdue *total, gboolean was_late, gboolean is_late)
+{
+  total->before += was_late ? 1 : 0;
+  total->now += is_late ? 1 : 0;
+}
+
+/* Returns the totals, in which a shared action counts once. */
+static Overdue
+list_overdue (Page *self, SafeguardListing *listing)
+{
+  const SafeguardReportMaking *making = self->making;
+  g_autoptr (GTree) owners = g_tree_new_full (safeguard_compare_string_keys, NULL, NULL, g_free);
+  SafeguardDayNumber before = self->report->previous.last;
+  gboolean has_before = FALSE;
+  Overdue total = {};
+
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearAction, action, making->records->actions)
+    {
+      gboolean was_late = safeguard_year_action_is_late (action, before);
+      gboolean is_late = safeguard_year_action_is_late (action, making->asked.on);
+
+      has_before |= safeguard_year_has_come (action->raised, before) || was_late;
+      count_overdue (&total, was_late, is_late);
+      for (const char *const *name = safeguard_year_action_get_owners (action);
+           *name != NULL && (was_late || is_late); name++)
+        {
+          if (g_tree_lookup (owners, *name) == NULL)
+            g_tree_insert (owners, (char *)*name, g_new0 (Overdue, 1));
+          count_overdue (g_tree_lookup (owners, *name), was_late, is_late);
+        }
+    }
+  for (GTreeNode *node = g_tree_node_first (owners); node != NULL; node = g_tree_node_next (node))
+    {
+      const Overdue *counts = g_tree_node_value (node);
+
+      safeguard_listing_put_text (listing, g_tree_node_key (node));
+      safeguard_listing_put_number (listing, has_before && before <= making->asked.on,
+                                    counts->before);
+      safeguard_listing_put_count (listing, counts->now);
+    }
+
+  return total;
+}
+
+static void
+add_actions (Page *self)
+{
+  g_autofree char *earlier = safeguard_year_say_day (self->report->previous.last);
+  const SafeguardListingColumn columns[]
+      = {{"agency", "Agency"},
+         SAFEGUARD_REPORT_COUNT ("previous",
+                                 safeguard_report_print (self->report, "Overdue on %s", earlier)),
+         SAFEGUARD_REPORT_COUNT (
+             "current", safeguard_report_print (self->report, "Overdue on %s", self->date)),
+         {NULL}};
+  SafeguardListing *listing
+      = safeguard_report_begin_table (self->report, "overdue_actions", "Overdue actions by agency",
+                                      columns, SAFEGUARD_REPORT_PUBLIC);
+
+  self->topic = "actions";
+  if (self->making->records->actions->len == 0)
+    {
+      add_unknown (self, "Actions", "actions");
+      return;
+    }
+  if (!safeguard_report_can_count_overdue (self->making))
+    {
+      add_point (self, SAFEGUARD_BOARD_NOT_KNOWN,
+                 "Overdue actions: some dates or statuses are in doubt, so these are "
+                 "not counted.");
+      return;
+    }
+
+  Overdue total = list_overdue (self, listing);
+
+  if (total.now > 0)
+    add_point (self, SAFEGUARD_BOARD_NEEDS_ATTENTION, "%u %s overdue on %s.", total.now,
+               total.now == 1 ? "action was" : "actions were", self->date);
+  if (!safeguard_year_are_actions_understood (safeguard_report_get_full_records (self->report)))
+    add_point (self, SAFEGUARD_BOARD_NOT_KNOWN,
+               "Some records could not be read or are in doubt, so %sactions may be overdue.",
+               total.now > 0 ? "more " : "");
+  else if (total.now == 0)
+    add_point (self, SAFEGUARD_BOARD_CLEAR, "No actions were overdue.");
+}
+
+/* --- risks */
+
+/* A reference such as "R12". A longer one could have a name in it. */
+static gboolean
+is_code (const Page *self, const char *ref)
+{
+  return ref != NULL && g_regex_match_simple ("^(?i:r|risk)?[ -]?[0-9][0-9./-]*$", ref, 0, 0)
+         && !safeguard_incident_names_are_in (self->report->incident_names, ref);
+}
+
+static const char *
+get_article (const char *group)
+{
+  return g_ascii_strncasecmp (group, "the ", strlen ("the ")) == 0 ? "" : "the ";
+}
+
+static void
+describe_risk (Page *self, const SafeguardYearScored *scored)
+{
+  const SafeguardYearRisk *risk = scored->risk;
+  const SafeguardYearlyReport *report = self->report;
+  const char *title
+      = safeguard_report_decide_label (report, SAFEGUARD_LABEL_TOPIC, risk->title).text;
+  const char *group
+      = safeguard_report_decide_label (report, SAFEGUARD_LABEL_GROUP, risk->group).text;
+  const char *next
+      = safeguard_report_decide_label (report, SAFEGUARD_LABEL_GROUP, scored->passes_to).text;
+  g_autoptr (GString) text = g_string_new (NULL);
+
+  if (is_code (self, risk->ref))
+    g_string_printf (text, g_ascii_strncasecmp (risk->ref, "risk", 4) == 0 ? "%s" : "Risk %s",
+                     risk->ref);
+  else
+    g_string_assign (text, "A risk");
+  if (title != NULL)
+    g_string_append_printf (text, " (“%s”)", title);
+  g_string_append_printf (text, " scores %d, which is above the limit of %d", scored->score,
+                          scored->limit);
+  if (group != NULL)
+    g_string_append_printf (text, " for %s%s", get_article (group), group);
+  if (next != NULL)
+    g_string_append_printf (text, ". Higher risks go to %s%s", get_article (next), next);
+  add_point (self, SAFEGUARD_BOARD_NEEDS_ATTENTION, "%s.", text->str);
+}
+
+static void
+add_risks (Page *self)
+{
+  static const SafeguardListingColumn columns[] = {{"theme", "Risk"},
+                                                   {"group", "Group"},
+                                                   SAFEGUARD_REPORT_COUNT ("score", "Score"),
+                                                   SAFEGUARD_REPORT_COUNT ("limit", "Limit"),
+                                                   {NULL}};
+  g_autoptr (GArray) risks = safeguard_year_score_risks (&self->making->asked);
+  SafeguardListing *listing = safeguard_report_begin_table (
+      self->report, "risks_above", "Risks above their limit", columns, SAFEGUARD_REPORT_PUBLIC);
+  guint n_unknown = 0;
+
+  self->topic = "risks";
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearScored, scored, risks)
+    {
+      n_unknown += scored->score < 0 || scored->limit < 0;
+      if (!scored->is_above)
+        continue;
+      describe_risk (self, scored);
+      safeguard_listing_put_text (listing, scored->risk->title);
+      safeguard_listing_put_text (listing, scored->risk->group);
+      safeguard_listing_put_count (listing, scored->score);
+      safeguard_listing_put_count (listing, scored->limit);
+    }
+  if (self->making->records->risks->len == 0)
+    add_unknown (self, "Risks", "risks");
+  else if (n_unknown > 0)
+    add_point (self, SAFEGUARD_BOARD_NOT_KNOWN, "%u open %s no score or no limit.", n_unknown,
+               n_unknown == 1 ? "risk has" : "risks have");
+  else if (safeguard_listing_get_n_rows (listing) == 0)
+    add_point (self, SAFEGUARD_BOARD_CLEAR, "No open risk is above its limit.");
+}
+
+/* --- contributions and returns */
+
+static void
+add_contributions (Page *self)
+{
+  const SafeguardReportTable *table = safeguard_report_find_table (self->report, "unpaid");
+  guint n_rows = table != NULL ? safeguard_listing_get_n_rows (table->listing) : 0;
+  gboolean has_unknown = FALSE, has_unpaid = FALSE;
+
+  self->topic = "contributions";
+  for (guint row = 0; row < n_rows; row++)
+    {
+      const SafeguardListingCell *cells = safeguard_listing_get_cell (table->listing, row, 0);
+      g_autofree char *amount = safeguard_pence_to_text ((gint64)cells[2].number);
+
+      has_unknown |= !cells[2].has_number;
+      if (!cells[2].has_number || cells[2].number == 0)
+        continue;
+      has_unpaid = TRUE;
+      add_point (self, SAFEGUARD_BOARD_NEEDS_ATTENTION,
+                 "%s had not yet paid %s of its contribution for %s.",
+                 name_agency (self, cells[0].text), amount, cells[1].text);
+    }
+  if (table == NULL || safeguard_year_records_withholds (self->making->records, "fund", NULL))
+    add_point (self, SAFEGUARD_BOARD_NOT_KNOWN,
+               "Unpaid contributions: the money is in doubt, so it is left out.");
+  else if (n_rows == 0 || has_unknown)
+    add_point (self, SAFEGUARD_BOARD_NOT_KNOWN,
+               "Unpaid contributions: the files do not show what each partner %s.",
+               n_rows == 0 ? "agreed to pay" : "has paid");
+  else if (!has_unpaid)
+    add_point (self, SAFEGUARD_BOARD_CLEAR, "Every agreed contribution has been paid.");
+}
+
+static void
+add_returns (Page *self)
+{
+  const SafeguardReportMaking *making = self->making;
+  g_autoptr (GPtrArray) agencies = g_ptr_array_new ();
+  SafeguardQuarter quarter;
+  guint n = 0;
+
+  self->topic = "returns";
+  if (!safeguard_board_find_quarter (making, &quarter))
+    {
+      add_unknown (self, "Quarterly returns", "figures");
+      return;
+    }
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearIndicator, one, making->records->indicators)
+    if (safeguard_year_indicator_get_figure (one, quarter).state == SAFEGUARD_FIGURE_MISSING)
+      {
+        n++;
+        if (one->agency != NULL)
+          safeguard_texts_add_once (agencies, name_agency (self, one->agency));
+      }
+
+  g_autofree char *name = safeguard_quarter_to_text (quarter);
+  g_autofree char *names = safeguard_join (agencies, " and ");
+
+  if (n > 0)
+    add_point (self, SAFEGUARD_BOARD_NEEDS_ATTENTION, "%u %s missing from the returns for %s%s%s.",
+               n, n == 1 ? "figure is" : "figures are", name,
+               agencies->len > 0 ? ", to be provided by " : "", names);
+  else
+    add_point (self, SAFEGUARD_BOARD_CLEAR, "No figures are missing from the returns for %s.",
+               name);
+}
+
+void
+safeguard_board_add_attention (const SafeguardReportMaking *self)
+{
+  static const SafeguardListingColumn columns[]
+      = {{"topic", "Topic"}, {"status", "Status"}, {"text", "Point"}, {NULL}};
+  SafeguardYearlyReport *report = self->report;
+  g_autofree char *date = safeguard_year_say_day (self->asked.on);
+
+  safeguard_report_begin_section (report, "attention", "What needs the board's attention");
+
+  Page page = {self, report,
+               safeguard_report_begin_table (report, "attention", "For the board's attention",
+                                             columns, SAFEGUARD_REPORT_INTERNAL),
+               .date = date};
+
+  add_dangers (&page);
+  add_timescales (&page);
+  add_actions (&page);
+  add_risks (&page);
+  add_contributions (&page);
+  add_returns (&page);
+
+  /* This swaps the section to the front without clearing any. */
+  SafeguardReportSection *sections = &g_array_index (report->sections, SafeguardReportSection, 0);
+  SafeguardReportSection first = sections[report->sections->len - 1];
+
+  memmove (sections + 1, sections, (report->sections->len - 1) * sizeof first);
+  sections[0] = first;
+}
+
+void
+safeguard_board_list_points (const SafeguardYearlyReport *report,
+                             const char *status,
+                             GPtrArray *lines)
+{
+  const SafeguardListing *points = safeguard_report_find_table (report, "attention")->listing;
+
+  for (guint row = 0; row < safeguard_listing_get_n_rows (points); row++)
+    if (g_str_equal (safeguard_listing_get_cell (points, row, SAFEGUARD_ATTENTION_STATUS)->text,
+                     status))
+      g_ptr_array_add (
+          lines, (char *)safeguard_listing_get_cell (points, row, SAFEGUARD_ATTENTION_TEXT)->text);
+}

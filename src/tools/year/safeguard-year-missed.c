@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-year-missed-private.h"
+
+#include "safeguard-ledger-private.h"
+
+const char *
+safeguard_timed_step_get_name (SafeguardTimedStep step)
+{
+  static const char *const names[SAFEGUARD_N_TIMED_STEPS]
+      = {"notification", "rapid review", "local review", "dispute"};
+
+  return names[step];
+}
+
+static void
+add_if_missed (GArray *all,
+               SafeguardYearMissed one,
+               const SafeguardYearStep *step,
+               SafeguardDayNumber first)
+{
+  gboolean is_recent = step->done >= first;
+
+  one.timing = step->timing;
+  one.due = step->due;
+  one.done = step->done;
+  if (step->timing == SAFEGUARD_YEAR_TIMING_LATE
+      || (step->timing == SAFEGUARD_YEAR_TIMING_DONE_LATE && is_recent)
+      || (step->timing == SAFEGUARD_YEAR_TIMING_NOT_KNOWN && (step->may_be_overdue || is_recent)))
+    g_array_append_val (all, one);
+}
+
+static void
+add_incident (const SafeguardYearAsked *asked,
+              const SafeguardYearIncident *incident,
+              SafeguardDayNumber first,
+              GArray *all)
+{
+  SafeguardYearIncidentJudged judged;
+
+  if (!safeguard_year_judge_incident (asked, incident, &judged))
+    return;
+
+  const SafeguardYearStep *steps[]
+      = {&judged.notification, &judged.rapid_review, &judged.local_review};
+
+  for (SafeguardTimedStep step = 0; step < G_N_ELEMENTS (steps); step++)
+    add_if_missed (all, (SafeguardYearMissed){step, .ref = incident->ref, .at = &incident->at},
+                   steps[step], first);
+  g_free (judged.note);
+}
+
+static void
+add_dispute (const SafeguardYearAsked *asked,
+             const SafeguardYearDispute *dispute,
+             SafeguardDayNumber first,
+             GArray *all)
+{
+  SafeguardYearDisputeJudged judged;
+
+  if (safeguard_year_has_come (dispute->settled, first - 1)
+      || !safeguard_year_judge_dispute (asked, dispute, &judged))
+    return;
+  /* A dispute that cannot be timed may have missed its timescale. */
+  if (judged.settling.timing == SAFEGUARD_YEAR_TIMING_NONE && dispute->record == NULL)
+    judged.settling.timing = SAFEGUARD_YEAR_TIMING_NOT_KNOWN;
+  judged.settling.may_be_overdue = judged.settling.done == 0;
+  add_if_missed (
+      all, (SafeguardYearMissed){SAFEGUARD_TIMED_DISPUTE, .ref = dispute->ref, .at = &dispute->at},
+      &judged.settling, first);
+  g_free (judged.stage);
+  g_free (judged.note);
+}
+
+GArray *
+safeguard_year_find_missed (const SafeguardYearAsked *asked, SafeguardDayNumber first)
+{
+  GArray *all = g_array_new (FALSE, FALSE, sizeof (SafeguardYearMissed));
+
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearIncident, incident, asked->records->incidents)
+    if (incident->record != NULL || !safeguard_year_incident_is_finished (incident, first - 1))
+      add_incident (asked, incident, first, all);
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearDispute, dispute, asked->records->disputes)
+    add_dispute (asked, dispute, first, all);
+
+  return all;
+}
+
+void
+safeguard_year_report_done_late (const SafeguardYearAsked *asked, GPtrArray *lines)
+{
+  SafeguardDayNumber first
+      = safeguard_financial_year_begin (safeguard_day_number_get_financial_year (asked->on));
+  g_autoptr (GArray) missed = g_array_new (FALSE, FALSE, sizeof (SafeguardYearMissed));
+  g_autoptr (GPtrArray) texts = g_ptr_array_new_with_free_func (g_free);
+
+  if (!safeguard_year_asks_for_incidents (asked))
+    return;
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearIncident, one, asked->records->incidents)
+    if (MAX (one->notified, MAX (one->rapid_review, one->published)) >= first)
+      add_incident (asked, one, first, missed);
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearMissed, one, missed)
+    if (one->timing == SAFEGUARD_YEAR_TIMING_DONE_LATE)
+      g_ptr_array_add (texts,
+                       g_strdup_printf ("%s of %s", safeguard_timed_step_get_name (one->step),
+                                        safeguard_year_name (one->ref, "an incident")));
+  safeguard_year_report_some (lines, "Done late since 1 April", texts);
+}
