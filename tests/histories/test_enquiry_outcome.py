@@ -135,5 +135,52 @@ class OlderOverlay(unittest.TestCase):
         self.assertIn('send-minutes', self.steps(casework, YES, 'initial-conference-held'))
 
 
+class TwoEnquiries(unittest.TestCase):
+    ONE = ('facts record-keeper=social-worker age=9; child-in-need-plan-began; facts non-accidental-injury id=a; '
+           'strategy-discussion covers=a enquiry; child-seen alone; tick')
+    TWO = f'{ONE}; wait 7; facts sexual-abuse id=b; strategy-discussion covers=b enquiry; child-seen alone; tick'
+    QUESTION = 'ask-about-enquiries'
+
+    def buttons(self, case):
+        return [item for item in case.result.checklist if item.act == DONE and item.state == 'due']
+
+    def press(self, case, number):
+        covers = self.buttons(case)[number].fields.get('covers')
+        return case.then(f'{NO} covers={covers}' if covers else NO)
+
+    def test_each_button_ends_only_its_own_enquiry(self):
+        for case in play(self.TWO), play(self.TWO.replace(' covers=a', '').replace(' covers=b', '')):
+            for number in 0, 1:
+                with self.subTest(case=str(case), number=number):
+                    after = self.press(case, number)
+                    self.assertEqual([item.id for item in self.buttons(after)], [self.buttons(case)[1 - number].id])
+                    self.assertIn('initial-conference', after.view.steps)
+                    self.assertEqual(self.press(after, 0).view.steps, case.then(f'{NO} covers=a,b').view.steps)
+
+    def test_one_enquiry_needs_no_covers(self):
+        button, = self.buttons(play(self.ONE))
+        self.assertFalse(button.fields)
+
+    def test_one_outcome_for_both_gets_a_routine_question(self):
+        task, = [task for task in play(self.TWO, NO, 'wait 60').view.tasks if task.step == self.QUESTION]
+        self.assertEqual(task.rank, 1)
+
+    def test_other_outcomes_do_not(self):
+        for moves in ((self.ONE, NO), (self.TWO, YES), (self.TWO, f'{NO} covers=a,b'), (self.TWO, f'{NO} covers=a', NO),
+                      (self.ONE, 'wait 5; strategy-discussion', NO), (self.TWO, 'wait 100', f'{NO} at=2025-03-11')):
+            with self.subTest(moves):
+                steps = play(*moves).view.steps
+                self.assertTrue(steps)
+                self.assertNotIn(self.QUESTION, steps)
+
+    def test_each_true_answer_ends_the_question(self):
+        case = play(self.TWO, f'{NO} id=outcome')
+        for answer in f'tick {self.QUESTION}', NO, 'correct outcome covers=a':
+            self.assertNotIn(self.QUESTION, case.then(answer).view.steps)
+        self.assertEqual(len(self.buttons(case.then('correct outcome covers=a'))), 1)
+        closure = 'child-in-need-plan-ended; case-closed approved-by=team_manager reason=Safe'
+        self.assertEqual(case.then(closure).view.status, 'closed')
+
+
 if __name__ == '__main__':
     unittest.main()
