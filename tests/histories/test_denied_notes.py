@@ -1,0 +1,43 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""A writer says that a note is not a new concern. If the reader disagrees, someone is still asked to read it."""
+import unittest
+
+from case import play
+
+PLAN = ('facts record-keeper=social-worker age=9 neglect; referral-received; referral-decided; wait 2; '
+        'child-seen alone; tick; wait 28; assessment-completed; child-in-need-plan-began; wait 19; child-seen; tick')
+CLOSE = 'wait 30; child-seen; child-in-need-plan-ended; case-closed'
+SERIOUS = 'No food in the house and the children were alone.'
+
+
+def deny(words):
+    return f'note id=n new-concern=no text={words.replace(" ", "_")}'
+
+
+def added_tasks(*moves):
+    return [task for task in play(PLAN, *moves).view.tasks if task.id not in play(PLAN).view.ids]
+
+
+class DeniedNotes(unittest.TestCase):
+    def test_possible_harm_joins_the_notes_to_read(self):
+        self.assertEqual([(task.step, task.rank) for task in added_tasks(deny(SERIOUS))], [('note-reviewed', 1)])
+
+    def test_reviewing_it_ends_that(self):
+        self.assertEqual(added_tasks(deny(SERIOUS), 'note-reviewed note=n neglect=rejected'), [])
+
+    def test_a_routine_note_starts_nothing(self):
+        self.assertTrue(play(PLAN).view.tasks)
+        self.assertEqual(added_tasks(deny('Visit booked for Monday.')), [])
+
+    def test_danger_and_a_plain_incident_are_still_pressing(self):
+        for words, urgency in (('The baby is not breathing.', 'now'),
+                               ('She had fresh bruises today and said that her stepdad grabbed her last night.', 'today')):
+            self.assertIn(urgency, {task.urgency for task in added_tasks(deny(words))})
+
+    def test_a_closed_case_stays_closed(self):
+        for moves in (deny(SERIOUS), CLOSE), (CLOSE, deny('Explained to gran that the children were hungry and unsupervised.')):
+            self.assertEqual(play(PLAN, *moves, 'wait 200').view.status, 'closed')
+
+
+if __name__ == '__main__':
+    unittest.main()
