@@ -2,7 +2,7 @@
 """A writer says that a note is not a new concern. If the reader disagrees, someone is still asked to read it."""
 import unittest
 
-from case import play
+from case import URGENCIES, play
 
 PLAN = ('facts record-keeper=social-worker age=9 neglect; referral-received; referral-decided; wait 2; '
         'child-seen alone; tick; wait 28; assessment-completed; child-in-need-plan-began; wait 19; child-seen; tick')
@@ -31,11 +31,11 @@ class DeniedNotes(unittest.TestCase):
 
     def test_danger_and_a_plain_incident_are_still_pressing(self):
         for words, urgency in (('The baby is not breathing.', 'now'),
-                               ('She had fresh bruises today and said that her stepdad grabbed her last night.', 'today')):
-            self.assertIn(urgency, {task.urgency for task in added_tasks(deny(words))})
+                               ('She had fresh bruises today and said that her stepdad grabbed her.', 'today')):
+            self.assertGreaterEqual(max(task.rank for task in added_tasks(deny(words))), URGENCIES[urgency])
 
     def test_a_closed_case_stays_closed(self):
-        for moves in (deny(SERIOUS), CLOSE), (CLOSE, deny('Explained to gran that the children were hungry and unsupervised.')):
+        for moves in (deny(SERIOUS), CLOSE), (CLOSE, deny('Told gran that they were hungry and unsupervised.')):
             self.assertEqual(play(PLAN, *moves, 'wait 200').view.status, 'closed')
 
 

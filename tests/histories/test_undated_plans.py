@@ -5,7 +5,8 @@ import unittest
 from case import play
 
 KEEPER, FACT, STEP = 'facts record-keeper=social-worker age=9', 'facts child-protection-plan', 'ask-when-plan-began'
-ENDED = f'{KEEPER}; child-protection-plan-began; wait 60; child-protection-plan-ended approved-by=team_manager reason=Safe'
+ENDED = (f'{KEEPER}; child-protection-plan-began; wait 60; '
+         'child-protection-plan-ended approved-by=team_manager reason=Safe')
 
 
 def questions(*moves):
