@@ -42,5 +42,35 @@ class NoType(unittest.TestCase):
             self.assertEqual(self.asks(moves), [], moves)
 
 
+class LateType(unittest.TestCase):
+    def approval(self, *moves):
+        task, = find('temporary-approval', *moves, f'placement-described {TEMPORARY}')
+        return task.due
+
+    def test_a_temporary_carer_counts_from_the_placement_for_16_weeks(self):
+        # 16 weeks from 3 March, counting that day, end on 22 June.
+        for days, due in (0, '2025-06-22'), (7, '2025-06-22'), (8, '2025-06-22'), (111, '2025-06-22'), (112, ''):
+            self.assertEqual(self.approval(CARE, f'wait {days}'), due, days)
+
+    def test_it_then_becomes_overdue(self):
+        moves = CARE, f'wait 20; placement-described {TEMPORARY}'
+        self.assertEqual([find('temporary-approval', *moves, f'wait {days}')[0].is_overdue for days in (91, 92)],
+                         [False, True])
+
+    def test_a_move_starts_afresh(self):
+        for move in 'placement-made', 'home-changed lives=elsewhere':
+            self.assertEqual(self.approval(CARE, 'wait 28', move), '2025-07-20')
+
+    def test_a_changed_type_has_no_date(self):
+        self.assertEqual(self.approval(f'{CARE} placement-type=other', 'wait 50'), '')
+
+    def test_a_parents_assessment_is_only_suggested_after_seven_days(self):
+        described = 'placement-described placement-type=parent-before-assessment'
+        for days, due, is_overdue in (7, '2025-03-17', True), (8, '2025-03-25', False):
+            self.assertEqual([task.rank for task in find('assess-parent', CARE, f'wait {days}', described)], [1])
+            task, = find('assess-parent', CARE, f'wait {days}', described, 'wait 15')
+            self.assertEqual((task.due, task.is_overdue, task.rank), (due, is_overdue, 2))
+
+
 if __name__ == '__main__':
     unittest.main()
