@@ -72,5 +72,16 @@ class LateType(unittest.TestCase):
             self.assertEqual((task.due, task.is_overdue, task.rank), (due, is_overdue, 2))
 
 
+class LateEntry(unittest.TestCase):
+    def test_the_limit_keeps_its_date_and_becomes_a_question(self):
+        for days, is_late in (90, False), (94, True):
+            case = play(KEEPER, f'wait {days}; became-looked-after at=2025-03-03 {TEMPORARY}; wait 30')
+            item, = [item for item in case.result.checklist if item.id.startswith('temporary-approval')]
+            self.assertEqual((str(item.due), item.urgency), ('2025-06-22', 'today'))
+            self.assertEqual((item.state, '?' in item.to_do_label), ('due' if is_late else 'overdue', is_late))
+            for answer in 'tick temporary-approval', 'placement-described placement-type=other':
+                self.assertNotIn('temporary-approval', case.then(answer).view.steps)
+
+
 if __name__ == '__main__':
     unittest.main()
