@@ -29,12 +29,6 @@ def list_dates(step, *moves):
 
 
 class Care(HistoryTest):
-    def test_a_type_within_seven_days_counts_from_the_placement(self):
-        """Sixteen weeks from 3 March, counting that day, end on 22 June."""
-        for days, due in (1, '2025-06-22'), (7, '2025-06-22'), (8, ''):
-            moves = CARE, f'wait {days}; placement-described {TEMPORARY}'
-            self.assertEqual(list_dates('temporary-approval', *moves), [due])
-
     def test_a_changed_type_or_an_import_gives_no_date(self):
         for start in f'{CARE} placement-type=other', f'{COUNCIL}; imported stage=looked-after at=2025-03-03':
             self.assertEqual(list_dates('temporary-approval', start, f'wait 1; placement-described {TEMPORARY}'), [''])

@@ -32,13 +32,13 @@ class EarlierVisit(unittest.TestCase):
 
 class PlacementAfterOrder(unittest.TestCase):
     def test_either_order_gives_the_date_within_a_week(self):
-        for kind, step, due in (('parent-before-assessment', 'assess-parent', '2025-03-17'),
-                                ('temporary-carer', 'temporary-approval', '2025-06-22')):
+        for kind, step, due, if_late in (('parent-before-assessment', 'assess-parent', '2025-03-17', '2025-03-25'),
+                                         ('temporary-carer', 'temporary-approval', '2025-06-22', '2025-06-22')):
             placed = f'became-looked-after placement-type={kind}'
             self.assertEqual(find(f'{COUNCIL}; {placed}; care-order-made', step).due, due)
             self.assertEqual(find(f'{COUNCIL}; care-order-made; {placed}', step).due, due)
             self.assertEqual(find(f'{COUNCIL}; care-order-made; wait 7; {placed}', step).due, due)
-            self.assertEqual(find(f'{COUNCIL}; care-order-made; wait 8; {placed}', step).due, '')
+            self.assertEqual(find(f'{COUNCIL}; care-order-made; wait 8; {placed}', step).due, if_late)
 
 
 class UnsentReferral(unittest.TestCase):

@@ -130,9 +130,10 @@ class Cases(unittest.TestCase):
 class Incidents(unittest.TestCase):
     def test_a_learning_review_has_moved_past_the_first_strategy_discussion(self):
         decided = f'{ask_checklists.NOTIFIED}; learning-review-decided'
-        for history, expected in (decided, 'due'), (f'{decided}; learning-review-commissioned', 'not-recorded'):
+        for history, expected in ((decided, ['due']),
+                                  (f'{decided}; learning-review-commissioned', ['not-recorded', 'due'])):
             checklist = ask_checklists.evaluate(history).checklist
-            self.assertEqual([item.state for item in checklist if item.subject == 'strategy-discussion'], [expected])
+            self.assertEqual([item.state for item in checklist if item.subject == 'strategy-discussion'], expected)
 
     def test_a_child_who_has_been_to_hospital_needs_no_ambulance(self):
         for seen, expected in ('', True), ('seen-at-hospital', False):

@@ -57,6 +57,7 @@ CONCERNS = [(entries, None) for entries in (
     f'{PLAN}; {SECOND_ENQUIRY}',
     f'{NEED}; assessment-completed; child-in-need-plan-began; {SECOND_ENQUIRY}',
     f'{NEED}; {SECOND_ENQUIRY}',
+    f'{COUNCIL} abuse; {ENQUIRY}; {SECOND_ENQUIRY}; section-47-enquiry-completed conference=no',
     f'{COUNCIL} neglect; contact-received; early-help-began',
     f'{COUNCIL} abuse; taken-into-police-protection; emergency-protection-order-made',
     f'{COUNCIL}; became-looked-after; placement-made; looked-after-child-visited; looked-after-review-held; '
@@ -65,5 +66,6 @@ CONCERNS = [(entries, None) for entries in (
     f'{SCHOOL} abuse; referral-sent; no-further-action; decision-challenged',
     f'{SCHOOL_NEED}; first-day-absent',
     f'{COUNCIL} looked-after',
+    f'{COUNCIL} child-protection-plan',
     f'{COUNCIL}; became-looked-after placement-type=foster-care',
 )]
