@@ -5,9 +5,9 @@ subdir('packs')
 # Floor by floor: a room may include the rooms above it in this list, never those below.
 rooms = ['base', 'pack', 'sheet', 'output', 'disclosure', 'record', 'calendar', 'condition', 'words', 'wording', 'ruling', 'procedure',
          'thresholds', 'governance', 'reviews', 'escalation', 'funding', 'journey', 'casework', 'policy', 'search', 'notes',
-         'area', 'kinds', 'feed', 'links', 'loader', 'arrangements', 'documents', 'diary', 'picture', 'tools', 'door']
+         'area', 'kinds', 'feed', 'links', 'loader', 'arrangements', 'documents', 'diary', 'night', 'picture', 'tools', 'door']
 # These are not on the include path, so an include from another module names the folder.
-named_in_includes = ['feed']
+named_in_includes = ['feed', 'night']
 room_folders = ['.']
 foreach room : rooms
   room_folders += room in named_in_includes ? [] : room

@@ -4,7 +4,7 @@
 const {checkOptions, refuse, typeOf} = require('./door.cjs');
 
 /** @typedef {{name: string, data: Uint8Array}} File */
-/** @typedef {{files: File[], misnamed: string[], others: number, paths?: (string | Uint8Array)[]}} Found */
+/** @typedef {{files: File[], misnamed: string[], others: number, nights?: object[], paths?: (string | Uint8Array)[]}} Found */
 
 /** @type {(path: string, isAlone: boolean) => Found} */
 let readPath = () => refuse('wrong-type', 'a browser cannot read a path. Give records, or files with a name and data', 'records');
@@ -82,8 +82,10 @@ function listDue(answerFiles, now, records, when) {
   const files = found.flatMap(one => one.files);
   if (items.length > 0 && files.length === 0)
     refuse('wrong-value', 'the folder has no records. Give a folder that contains records, or name the files', 'records');
+  // Files in one folder each bring its last sync.
+  const nights = [...new Map(found.flatMap(one => one.nights ?? []).map(night => [JSON.stringify(night), night])).values()];
   const inputs = files.length === 0 ? {inputs: []}
-    : {found: {'misnamed': found.flatMap(one => one.misnamed), 'other-files': found.reduce((n, one) => n + one.others, 0)}};
+    : {found: {'misnamed': found.flatMap(one => one.misnamed), 'other-files': found.reduce((n, one) => n + one.others, 0), nights}};
   return new DueList(answerFiles('diary', files,
     {...inputs, ...owner === null ? {} : {owner}, 'model': true, 'today': now, 'at': at ?? now,
       'with-tables': true, 'with-csv': true, 'without-entries': true}),

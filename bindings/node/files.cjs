@@ -74,7 +74,7 @@ function readPath(path, isAlone) {
     const bytes = unescapePath(file.path);
     return Buffer.from(bytes.toString()).equals(bytes) ? bytes.toString() : bytes;
   });
-  return {files, paths, misnamed: [...misnamed], others: answer.found['other-files']};
+  return {files, paths, misnamed: [...misnamed], others: answer.found['other-files'], nights: answer.found.nights};
 }
 
 module.exports = {readPath};

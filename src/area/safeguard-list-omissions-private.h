@@ -8,6 +8,7 @@
 typedef struct
 {
   guint n_unreadable, n_without_overlays, n_diverged;
+  guint n_unstored; /* those with rows that the last sync did not store */
 } SafeguardListOmissions;
 
 /* One or two sentences, or NULL if the list is complete. (transfer full) */

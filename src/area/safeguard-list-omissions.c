@@ -14,6 +14,7 @@ safeguard_list_omissions_describe (SafeguardListOmissions self)
       = safeguard_headline_count (self.n_without_overlays, "record needs", "records need");
   g_autofree char *diverged
       = safeguard_headline_count (self.n_diverged, "record has", "records have");
+  g_autofree char *unstored = safeguard_headline_count (self.n_unstored, "record", "records");
   GString *text = g_string_new (NULL);
 
   if (self.n_unreadable > 0)
@@ -24,6 +25,9 @@ safeguard_list_omissions_describe (SafeguardListOmissions self)
   if (self.n_diverged > 0)
     g_string_append_printf (text, "%s%s copies with different entries, so more may be due.",
                             text->len > 0 ? " " : "", diverged);
+  if (self.n_unstored > 0)
+    g_string_append_printf (text, "%sThe last sync did not store rows for %s, so more may be due.",
+                            text->len > 0 ? " " : "", unstored);
 
   return g_string_free (text, text->len == 0);
 }

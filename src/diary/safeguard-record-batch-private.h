@@ -72,6 +72,12 @@ GPtrArray *safeguard_batch_run_simple (SafeguardBatch *self,
 GPtrArray *safeguard_batch_get_warnings (const SafeguardBatch *self);
 void safeguard_kept_record_free (SafeguardKeptRecord *record);
 
+/* --- safeguard-out-of-date.c */
+
+/* @nights are SafeguardFoundNights, or NULL. The list is for @day. */
+void
+safeguard_unused_add_nights (SafeguardUnused *self, const GArray *nights, SafeguardDayNumber day);
+
 /* --- safeguard-unreadable.c */
 
 SafeguardUnreadable *safeguard_unreadable_new (SafeguardDangerSearch search,

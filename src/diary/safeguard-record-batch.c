@@ -510,8 +510,16 @@ safeguard_batch_add_files (SafeguardBatch *self,
       if (bytes != files[i].bytes)
         safeguard_loader_release_file (self->loader, files[i].path);
     }
-  if (self->options.unused != NULL)
-    self->options.unused->n_other_files = found->n_other_files;
+  if (self->options.unused == NULL)
+    return;
+
+  const SafeguardLoaderOptions *loading = &self->options.loading;
+  SafeguardDayNumber today = loading->today != 0 ? loading->today : loading->now.day;
+
+  self->options.unused->n_other_files = found->n_other_files;
+  /* A list that looks ahead is not out of date yet. */
+  safeguard_unused_add_nights (self->options.unused, found->nights,
+                               loading->now.day != 0 ? MIN (loading->now.day, today) : today);
 }
 
 void

@@ -145,6 +145,8 @@ safeguard_door_find_records (const char *const *paths, const char *const *names,
         safeguard_office_files_add (files, SAFEGUARD_OFFICE_FILE_RECORDS, paths[i], NULL,
                                     names[i] != NULL ? names[i] : "", "")
             ->position = (int)i;
+      if (paths[i] != NULL && inside == NULL)
+        safeguard_walk_report_add_nights (&found, paths[i]);
       for (guint j = 0; inside != NULL && j < inside->len; j++)
         {
           g_autofree char *name = g_filename_display_name (inside->pdata[j]);

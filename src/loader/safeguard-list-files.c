@@ -79,6 +79,8 @@ safeguard_list_files_load (SafeguardInput *const *inputs,
         add_folder (&self, file.path);
       else
         file.bytes = load_record (*input, &n_loaded, *first_failure == NULL ? first_failure : NULL);
+      if (file.bytes != NULL && file.path != NULL)
+        safeguard_walk_report_add_nights (&self.found, file.path);
       if (file.bytes != NULL)
         g_array_append_val (self.files, file);
     }

@@ -59,8 +59,8 @@ is_one_of (const SafeguardCell *self, const char *const *words)
 }
 
 /* How databases, pandas and people write a missing value. #N/A is a failed lookup. */
-static const char *const nothings[]
-    = {"#N/A", "NULL", "<NULL>", "(null)", "N/A", "NaN", "NaT", "<NA>", "None", "-", "--", NULL};
+static const char *const nothings[] = {"#N/A", "NULL", "<NULL>", "(null)", "N/A", "NaN", "NaT",
+                                       "<NA>", "None", "-",      "--",     "\\N", NULL};
 static const char *const errors[]
     = {"#REF!",  "#VALUE!", "#NAME?", "#DIV/0!",   "#NUM!",         "#NULL!",  "#SPILL!",
        "#CALC!", "#FIELD!", "#BUSY!", "#BLOCKED!", "#GETTING_DATA", "#ERROR!", NULL};

@@ -16,6 +16,7 @@ gboolean
 safeguard_workbook_read_opendocument (SafeguardWorkbook *self, GPtrArray *sheets, GError **error);
 
 gboolean safeguard_workbook_is_formatted (const SafeguardWorkbook *self);
+gboolean safeguard_workbook_keeps_lines (const SafeguardWorkbook *self);
 gboolean safeguard_workbook_has_part (const SafeguardWorkbook *self, const char *part);
 
 /* Reads a part. @markup has its reader. MALFORMED_TEXT if it is missing or damaged. */

@@ -143,8 +143,6 @@ apply_cell_format (Reading *self)
   g_autofree char *shown = safeguard_rich_text_resolve (self->text->str, &self->format);
 
   g_string_assign (self->text, shown);
-  if (self->add == safeguard_sheet_add_text)
-    self->add = safeguard_sheet_add_lines;
   safeguard_formatting_add (self->formatting, (guint)MIN (self->row_number, G_MAXINT),
                             self->column_number, self->cell_is, self->format);
 }
@@ -222,6 +220,8 @@ end_cell (Reading *self)
 {
   if (self->formatting != NULL)
     apply_cell_format (self);
+  if (self->add == safeguard_sheet_add_text && safeguard_workbook_keeps_lines (self->workbook))
+    self->add = safeguard_sheet_add_lines;
   read_number_style (self);
   self->column_number += self->cell_is;
 
@@ -359,8 +359,10 @@ on_begin (SafeguardMarkup *markup, const char *name, SafeguardAttributes attribu
            && (strcmp (name, "s") == 0 || strcmp (name, "tab") == 0
                || strcmp (name, "line-break") == 0
                || (strcmp (name, "p") == 0 && self->text->len > 0)))
-    g_string_append_c (self->text,
-                       self->is_formatted && (*name == 'p' || *name == 'l') ? '\n' : ' ');
+    g_string_append_c (self->text, safeguard_workbook_keeps_lines (self->workbook)
+                                           && (*name == 'p' || *name == 'l')
+                                       ? '\n'
+                                       : ' ');
   if (self->aside > 0)
     return;
   if (self->name == NULL)

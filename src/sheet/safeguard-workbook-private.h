@@ -44,6 +44,9 @@ SafeguardWorkbook *safeguard_workbook_open (
  * that is struck out beside other text, and have ticks and crosses in Unicode. */
 SafeguardWorkbook *
 safeguard_workbook_open_formatted (const char *name, GBytes *bytes, GError **error);
+/* As safeguard_workbook_open(), but its cells keep their line breaks. */
+SafeguardWorkbook *
+safeguard_workbook_open_with_lines (const char *name, GBytes *bytes, GError **error);
 void safeguard_workbook_free (SafeguardWorkbook *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardWorkbook, safeguard_workbook_free)
 /* SafeguardSheet, in the order of the tabs. */

@@ -320,7 +320,7 @@ end_cell (Sheet *self)
     safeguard_sheet_add_number (self->cells, text);
   else if (self->type == 'd')
     safeguard_sheet_add_iso_day (self->cells, text);
-  else if (self->formatting != NULL)
+  else if (safeguard_workbook_keeps_lines (self->workbook))
     safeguard_sheet_add_lines (self->cells, text);
   else
     safeguard_sheet_add_text (self->cells, text);

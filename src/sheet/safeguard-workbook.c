@@ -11,6 +11,14 @@
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-phrase-private.h"
 
+/* How much is read from each cell. Each includes those before it. */
+typedef enum
+{
+  DETAIL_VALUES,
+  DETAIL_LINES,
+  DETAIL_FORMATTING,
+} Detail;
+
 struct _SafeguardWorkbook
 {
   const char *name;
@@ -18,7 +26,7 @@ struct _SafeguardWorkbook
   GHashTable *places; /* from a make_name() name to the part's index, from 1 */
   SafeguardUnpacking unpacking;
   gsize n_said; /* the total bytes of the cells so far */
-  gboolean from_1904, is_formatted;
+  gboolean from_1904, is_formatted, keeps_lines;
   GArray *styles;      /* of SafeguardCellStyle */
   GPtrArray *percents; /* the formats that those styles borrow */
   GPtrArray *sheets;
@@ -72,6 +80,12 @@ gboolean
 safeguard_workbook_is_formatted (const SafeguardWorkbook *self)
 {
   return self->is_formatted;
+}
+
+gboolean
+safeguard_workbook_keeps_lines (const SafeguardWorkbook *self)
+{
+  return self->keeps_lines;
 }
 
 SafeguardCellStyle
@@ -534,7 +548,7 @@ safeguard_workbook_may_be (GBytes *bytes)
 static SafeguardWorkbook *
 open_workbook (const char *name,
                GBytes *bytes,
-               gboolean is_formatted,
+               Detail detail,
                SafeguardWorkbookWatch watch,
                gpointer data,
                GError **error)
@@ -542,7 +556,8 @@ open_workbook (const char *name,
   g_autoptr (SafeguardWorkbook) self = g_new0 (SafeguardWorkbook, 1);
 
   self->name = name;
-  self->is_formatted = is_formatted;
+  self->is_formatted = detail == DETAIL_FORMATTING;
+  self->keeps_lines = detail != DETAIL_VALUES;
   self->places = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
   self->unpacking = (SafeguardUnpacking){.left = SAFEGUARD_WORKBOOK_MAX_BYTES,
                                          .packed = g_bytes_get_size (bytes),
@@ -575,11 +590,17 @@ SafeguardWorkbook *
 safeguard_workbook_open (
     const char *name, GBytes *bytes, SafeguardWorkbookWatch watch, gpointer data, GError **error)
 {
-  return open_workbook (name, bytes, FALSE, watch, data, error);
+  return open_workbook (name, bytes, DETAIL_VALUES, watch, data, error);
 }
 
 SafeguardWorkbook *
 safeguard_workbook_open_formatted (const char *name, GBytes *bytes, GError **error)
 {
-  return open_workbook (name, bytes, TRUE, NULL, NULL, error);
+  return open_workbook (name, bytes, DETAIL_FORMATTING, NULL, NULL, error);
+}
+
+SafeguardWorkbook *
+safeguard_workbook_open_with_lines (const char *name, GBytes *bytes, GError **error)
+{
+  return open_workbook (name, bytes, DETAIL_LINES, NULL, NULL, error);
 }

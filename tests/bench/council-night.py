@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """council-night.py SAFEGUARD [COUNT...]: times `safeguard sync` beside `safeguard show` on the same folder.
 
-Each invented record has 30 rows. In the night, 1% of the rows are new, amended or deleted, in 3 records of every 10.
+Each invented record has 30 rows. In the night, 3 records in 10 change: 19% get a new row, 10% have one amended, and
+1% lose one.
 """
 import csv
 import datetime
@@ -40,7 +41,8 @@ def make_rows(number, has_times, rng):
 
 def change(rows, number):
     last = rows[-1]
-    return {0: [*rows, {**last, 'id': 'new', 'type': 'child-seen', 'text': ''}], 1: rows[:-1],
+    added = [*rows, {**last, 'id': 'new', 'type': 'child-seen', 'text': ''}]
+    return {0: added, 1: rows[:-1] if number % 100 == 1 else added,
             2: [*rows[:-1], {**last, 'type': 'visit-attempted', 'text': ''}]}.get(number % 10, rows)
 
 

@@ -18,7 +18,7 @@ FLOORS = {
     'calendar': 3, 'condition': 3, 'wording': 3, 'ruling': 4, 'procedure': 4,
     'thresholds': 5, 'governance': 5, 'reviews': 5, 'escalation': 5, 'funding': 5, 'journey': 5, 'casework': 5,
     'policy': 6, 'search': 6, 'notes': 6, 'diary': 6, 'arrangements': 6, 'area': 6, 'kinds': 6, 'documents': 6,
-    'picture': 6, 'feed': 6, 'links': 6, 'loader': 6, 'pch': 6,
+    'picture': 6, 'feed': 6, 'links': 6, 'loader': 6, 'night': 6, 'pch': 6,
     # These are in src/tools. Everything below them is the core.
     'authoring': 7, 'caseload': 7, 'office': 7, 'year': 7, 'report': 7,
     'door': 8, 'cli': 9,

@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Adds to a list whatever the last sync of its folders did not store. */
+#include "safeguard-record-batch-private.h"
+
+#include "safeguard-issue-remedy-private.h"
+#include "safeguard-night-state-private.h"
+
+#define REMEDY "Ask whoever runs 'safeguard sync' to check its report."
+
+static SafeguardUnreadable *
+add_unread (SafeguardUnused *unused, const char *folder, const char *problem)
+{
+  SafeguardUnreadable *self = g_new0 (SafeguardUnreadable, 1);
+
+  self->source = g_strdup (folder);
+  self->issue = safeguard_issue_new_advised (SAFEGUARD_ERROR_WRONG_VALUE, NULL, problem, REMEDY);
+  self->problem = g_strdup (problem);
+  g_ptr_array_add (unused->unreadable, self);
+
+  return self;
+}
+
+static void
+add_unstored (SafeguardUnused *unused, const char *folder, const SafeguardUnstoredRows *rows)
+{
+  g_autofree char *problem = g_strdup_printf ("the last sync did not store %s", rows->record);
+  SafeguardUnreadable *self = add_unread (unused, folder, problem);
+
+  self->id = g_strdup (rows->record);
+  self->has_danger = rows->has_danger;
+  self->is_unstored = TRUE;
+  self->urgent_task = g_strdup (rows->task);
+}
+
+void
+safeguard_unused_add_nights (SafeguardUnused *self, const GArray *nights, SafeguardDayNumber day)
+{
+  for (guint i = 0; nights != NULL && i < nights->len; i++)
+    {
+      const SafeguardFoundNight *night = &g_array_index (nights, SafeguardFoundNight, i);
+      g_auto (SafeguardNightState) state = {NULL};
+      g_autofree char *reason
+          = safeguard_night_state_read (&state, night->state)
+                ? safeguard_night_state_explain (&state, day)
+                : g_strdup ("the result of the last sync, in the subfolder "
+                            "'" SAFEGUARD_NIGHT_STATE_FOLDER "', cannot be read");
+
+      if (reason != NULL)
+        add_unread (self, night->folder, reason)->is_out_of_date = TRUE;
+      for (guint j = 0; j < state.unstored->len; j++)
+        add_unstored (self, night->folder,
+                      &g_array_index (state.unstored, SafeguardUnstoredRows, j));
+    }
+}
+
+char *
+safeguard_unreadable_describe_out_of_date (const SafeguardUnreadable *self)
+{
+  return g_strdup_printf ("OUT OF DATE: %s. " REMEDY, self->problem);
+}

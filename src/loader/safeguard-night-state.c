@@ -1,0 +1,142 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-night-state-private.h"
+
+#include <errno.h>
+#include <glib/gstdio.h>
+
+#include "safeguard-file-whole-private.h"
+
+#define FORMAT_KEY "safeguard-night"
+#define DAMAGED "{}"
+
+static void
+clear_unstored (gpointer data)
+{
+  SafeguardUnstoredRows *self = data;
+
+  g_free (self->record);
+  g_free (self->task);
+}
+
+void
+safeguard_night_state_add_unstored (SafeguardNightState *self,
+                                    const char *record,
+                                    const char *task,
+                                    gboolean has_danger)
+{
+  SafeguardUnstoredRows rows = {g_strdup (record), g_strdup (task), has_danger};
+
+  g_array_append_val (self->unstored, rows);
+}
+
+static SafeguardMoment
+read_moment (const SafeguardNode *root, const char *key)
+{
+  const char *text = safeguard_node_say (root, key);
+  SafeguardMoment moment;
+
+  return text != NULL && safeguard_moment_parse (text, NULL, &moment, NULL) ? moment
+                                                                            : SAFEGUARD_MOMENT_NONE;
+}
+
+gboolean
+safeguard_night_state_read (SafeguardNightState *self, const char *text)
+{
+  *self = (SafeguardNightState){.unstored
+                                = g_array_new (FALSE, FALSE, sizeof (SafeguardUnstoredRows))};
+  g_array_set_clear_func (self->unstored, clear_unstored);
+  if (*text == '\0')
+    return TRUE;
+
+  g_autoptr (SafeguardDocument) document
+      = safeguard_document_read_record ("state", text, strlen (text), NULL);
+  const SafeguardNode *root = document != NULL ? safeguard_document_get_root (document) : NULL;
+  const SafeguardNode *measurements = safeguard_node_get (root, "measurements");
+
+  if (g_strcmp0 (safeguard_node_say (root, FORMAT_KEY), "1") != 0)
+    return FALSE;
+  self->failure = g_strdup (safeguard_node_say (root, "failure"));
+  self->as_at = read_moment (root, "as-at");
+  self->stale_from = read_moment (root, "stale-from").day;
+  if (measurements != NULL && measurements->kind == SAFEGUARD_NODE_MAP)
+    self->measurements
+        = safeguard_document_copy_except ("state", measurements, (const char *const[]){NULL});
+  SAFEGUARD_NODE_FOREACH (rows, safeguard_node_get (root, "unstored"))
+    if (safeguard_node_say (rows, "record") != NULL)
+      safeguard_night_state_add_unstored (
+          self, safeguard_node_say (rows, "record"), safeguard_node_say (rows, "task"),
+          g_strcmp0 (safeguard_node_say (rows, "danger"), "true") == 0);
+
+  return TRUE;
+}
+
+char *
+safeguard_night_state_to_json (const SafeguardNightState *self)
+{
+  g_autoptr (SafeguardJson) json = safeguard_json_new_line ();
+
+  safeguard_json_begin_object (json);
+  safeguard_json_add_integer (json, FORMAT_KEY, 1);
+  safeguard_json_add_text (json, "failure", self->failure);
+  safeguard_json_add_moment (json, "as-at", &self->as_at);
+  safeguard_json_add_day (json, "stale-from", self->stale_from);
+  safeguard_json_begin_list (json, "unstored");
+  for (guint i = 0; i < self->unstored->len; i++)
+    {
+      const SafeguardUnstoredRows *rows = &g_array_index (self->unstored, SafeguardUnstoredRows, i);
+
+      safeguard_json_begin_object (json);
+      safeguard_json_add_text (json, "record", rows->record);
+      safeguard_json_add_optional_text (json, "task", rows->task);
+      safeguard_json_add_boolean (json, "danger", rows->has_danger);
+      safeguard_json_end_object (json);
+    }
+  safeguard_json_end_array (json);
+  if (self->measurements != NULL)
+    {
+      safeguard_json_set_name (json, "measurements");
+      safeguard_node_append_json (safeguard_document_get_root (self->measurements), json);
+    }
+  safeguard_json_end_object (json);
+
+  return safeguard_json_to_text (json);
+}
+
+void
+safeguard_night_state_clear (SafeguardNightState *self)
+{
+  g_clear_pointer (&self->failure, g_free);
+  g_clear_pointer (&self->unstored, g_array_unref);
+  g_clear_pointer (&self->measurements, safeguard_document_unref);
+}
+
+char *
+safeguard_night_state_explain (const SafeguardNightState *self, SafeguardDayNumber day)
+{
+  const char *reason = self->failure;
+
+  if (reason == NULL && self->stale_from != 0 && day >= self->stale_from)
+    reason = "no new export has been synced for a whole working day";
+  if (reason == NULL || self->as_at.day == 0)
+    return g_strdup (reason);
+
+  g_autofree char *as_at = safeguard_moment_to_text (&self->as_at);
+
+  return g_strdup_printf ("%s. The last complete update was on %s", reason, as_at);
+}
+
+char *
+safeguard_night_state_load (const char *path)
+{
+  GStatBuf about;
+
+  if (g_stat (path, &about) != 0 && (errno == ENOENT || errno == ENOTDIR))
+    return g_strdup ("");
+
+  g_autoptr (GBytes) bytes
+      = safeguard_file_read_whole (path, SAFEGUARD_DOCUMENT_MAX_BYTES, NULL, NULL);
+  const char *text
+      = bytes != NULL && g_bytes_get_size (bytes) > 0 ? g_bytes_get_data (bytes, NULL) : "";
+
+  return g_strdup (*text != '\0' && g_utf8_validate (text, -1, NULL) ? text : DAMAGED);
+}

@@ -1,0 +1,198 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The steps of one night, which are read, plan, judge, write and report. */
+#pragma once
+
+#include "safeguard-night-private.h"
+
+#include "safeguard-area-record-private.h"
+#include "safeguard-extract-private.h"
+#include "safeguard-night-state-private.h"
+
+/* --- safeguard-source.c */
+
+void safeguard_source_init (SafeguardSource *self, SafeguardDateOrder last_order);
+void safeguard_source_clear (SafeguardSource *self);
+/* An empty array of SafeguardHoldReason. */
+GArray *safeguard_hold_reasons_new (void);
+/* The record's rows as a JSON list. Call it only once. (transfer full) */
+char *safeguard_source_record_take_rows (SafeguardSourceRecord *self);
+/* Whether @n of @total rows is more than an ordinary night loses. */
+gboolean safeguard_rows_are_many (guint n, guint total);
+
+/* --- safeguard-row-file.c */
+
+gboolean safeguard_row_file_read (const SafeguardFolderSync *options,
+                                  SafeguardSource *source,
+                                  GError **error);
+/* The same for the @bytes of a file. @trial is an empty record of the feed's kind. */
+gboolean safeguard_row_file_read_bytes (SafeguardSource *source,
+                                        SafeguardAreaRecord *trial,
+                                        const char *name,
+                                        GBytes *bytes,
+                                        GError **error);
+
+/* --- safeguard-row-cells.c */
+
+typedef struct
+{
+  gboolean is_month_first;
+  SafeguardDayNumber day_0; /* of a spreadsheet's serial dates */
+
+  /* What the dates have shown so far. */
+  guint day_first_line, month_first_line; /* the first line with each order, or 0 */
+  guint n_ambiguous;
+} SafeguardRowCells;
+
+/* What a cell is for. */
+typedef enum
+{
+  SAFEGUARD_ROW_CELL_PROSE,
+  SAFEGUARD_ROW_CELL_ID,
+  SAFEGUARD_ROW_CELL_WORD,
+  SAFEGUARD_ROW_CELL_ANSWER,
+  SAFEGUARD_ROW_CELL_DATE,
+  SAFEGUARD_ROW_CELL_TIME,
+  SAFEGUARD_ROW_CELL_NUMBER,
+  SAFEGUARD_ROW_CELL_PENCE,
+} SafeguardRowCellUse;
+
+SafeguardRowCellUse safeguard_field_get_cell_use (const SafeguardField *field);
+/* Sets @out to the cell as sync() would be given it, or empties @out if the cell is empty. Returns
+ * FALSE, with the cell's own text, if the cell cannot be read. */
+gboolean safeguard_row_cells_read (SafeguardRowCells *self,
+                                   const SafeguardExtractRow *row,
+                                   guint column,
+                                   SafeguardRowCellUse use,
+                                   GString *out);
+
+/* --- the night */
+
+/* What the night would do to one of the feed's records. */
+typedef struct
+{
+  char *id;
+  char *path;
+  gboolean is_new;
+  gboolean is_omitted;    /* the export does not have it */
+  char *text;             /* what its file should have, or NULL if that does not change */
+  char *old_checksum;     /* of its file, if that exists and changes */
+  gboolean has_failed;    /* its rows cannot be stored */
+  gboolean is_open;       /* after the night */
+  gboolean lacks_rows;    /* it keeps rows that the export does not have */
+  gboolean in_danger;     /* after the night */
+  gboolean was_in_danger; /* before it. This is found only if the night is not stored */
+  char *urgent_task;      /* protective work that a new row starts; or NULL */
+  guint n_rows;           /* before the night */
+  guint n_retracted;
+  gboolean is_order_assumed;
+  gboolean history_ended_protection, amendment_ended_danger, amendment_ended_protection;
+  const char *new_id; /* if it is omitted, a new record that looks like it; or NULL */
+} SafeguardPlannedRecord;
+
+typedef struct
+{
+  char *record, *row; /* each may be NULL */
+  const char *outcome;
+  const char *why; /* static or interned */
+  char *problem;   /* or NULL */
+} SafeguardNightProblem;
+
+/* The records that have recent rows of one type, and those that would lose one. */
+typedef struct
+{
+  guint n_having, n_losing;
+  gconstpointer last_having, last_losing; /* so that a record counts once */
+} SafeguardTypeTally;
+
+/* What the plan would change. Each loss leaves out records that were accepted, and those that were
+ * already known to lack rows. */
+typedef struct
+{
+  guint n_stored, n_stored_rows; /* the records that the folder has, and their rows */
+  guint n_lost_rows;             /* they are missing from the export */
+  guint n_accepted_rows;         /* they are retracted from accepted records */
+  guint n_spoiled_rows;          /* they were stored, and would now be rejected */
+  guint n_rejected_new_rows;
+  guint n_omitted_open, n_failed;
+  guint n_redated;     /* the records that have an ambiguous date, and a stored row that changes */
+  guint n_respelt_ids; /* the new ids that differ from omitted ones only in zeros, case or marks */
+  guint n_moved;       /* the other new records that have an omitted record's rows */
+  GHashTable *types;   /* from a type of event to its SafeguardTypeTally */
+  GHashTable *open;    /* from a lasting stage's id, or "case", to the number that stay open */
+} SafeguardNightTally;
+
+typedef struct
+{
+  const SafeguardFolderSync *options;
+  SafeguardMoment now;
+  SafeguardNightState last;
+  SafeguardSource source;
+  gboolean is_released; /* its code was accepted */
+  char *live_from;      /* for a new record; or NULL */
+
+  GPtrArray *records; /* of SafeguardPlannedRecord: the export's, and then the omitted ones */
+  GHashTable *by_id;
+  GArray *problems; /* of SafeguardNightProblem */
+  SafeguardNightTally tally;
+  GArray *reasons; /* of SafeguardHoldReason. If there are any, the night is held */
+} SafeguardNight;
+
+/* The number of characters of the export's digest that make the code for `--accept`. */
+#define SAFEGUARD_NIGHT_CODE_LENGTH 8
+/* The key of the open records in a tally. */
+#define SAFEGUARD_NIGHT_OPEN_CASES "case"
+
+/* --- safeguard-night-plan.c. Nothing here writes a file. */
+
+void safeguard_planned_record_free (gpointer self);
+/* Lists the export's records and the folder's. */
+void safeguard_night_find_records (SafeguardNight *self);
+/* Whether the folder has a state or a record of this feed. A run with the wrong area or kind must
+ * not leave a state, which no later night would bring up to date. */
+gboolean safeguard_night_is_folder_fed (const SafeguardNight *self);
+/* Fails if an option is wrong, or if new records have no `live-from`. */
+gboolean safeguard_night_check_options (SafeguardNight *self, GError **error);
+void safeguard_night_plan (SafeguardNight *self);
+/* Finds the danger in the stored records that the plan would change. */
+void safeguard_night_find_stored_danger (SafeguardNight *self);
+
+/* --- safeguard-night-judge.c */
+
+/* Adds the reasons to hold the night. */
+void safeguard_night_judge (SafeguardNight *self);
+/* What the next night is compared with. (transfer full) */
+SafeguardDocument *safeguard_night_measure (const SafeguardNight *self);
+/* These read the last night's measurements. */
+SafeguardDateOrder safeguard_night_get_last_date_order (const SafeguardNight *self);
+/* The ids of the records that were known to lack rows. (transfer container) */
+GHashTable *safeguard_night_list_known_gaps (const SafeguardNight *self);
+/* Whether the last night read this same export. */
+gboolean safeguard_night_is_repeat (const SafeguardNight *self);
+
+/* --- safeguard-night-write.c */
+
+/* (transfer full) */
+char *safeguard_night_make_state_path (const SafeguardNight *self, const char *prefix);
+/* Marks the folder's lists as out of date, because of @failure. */
+gboolean safeguard_night_write_failure (SafeguardNight *self, const char *failure, GError **error);
+/* Writes the changed records, and then the state. It fails only before it has changed a record. */
+gboolean safeguard_night_write (SafeguardNight *self, GError **error);
+/* The checksum of a record's file. (transfer full) */
+char *safeguard_night_make_checksum (GBytes *text);
+
+/* --- safeguard-night-report.c */
+
+/* Copies the strings, except @outcome. */
+void safeguard_night_add_problem (SafeguardNight *self,
+                                  const char *record,
+                                  const char *row,
+                                  const char *outcome,
+                                  const char *why,
+                                  const char *problem);
+/* Reports that @record, which may be NULL, cannot be stored. */
+void safeguard_night_add_failure (SafeguardNight *self,
+                                  SafeguardPlannedRecord *record,
+                                  const GError *error);
+void safeguard_night_problem_clear (gpointer self);
+/* (transfer full) */
+char *safeguard_night_report (const SafeguardNight *self);

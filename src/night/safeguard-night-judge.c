@@ -1,0 +1,313 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Decides whether a night's plan is too unlike the last accepted night to be believed. */
+#include "safeguard-night-internal.h"
+
+#include "safeguard-compare-private.h"
+#include "safeguard-document-write-private.h"
+
+/* An ordinary night has at most this many, or this share if that is more. */
+typedef struct
+{
+  guint count, percent;
+} Limit;
+
+static constexpr Limit MAX_LOST_ROWS = {3, 10};
+static constexpr Limit MAX_LOSING_RECORDS = {5, 2};
+static constexpr Limit MAX_ENDED_STAGES = {10, 20};
+
+static const char *const date_orders[] = {
+    [SAFEGUARD_DATES_NOT_KNOWN] = NULL,
+    [SAFEGUARD_DATES_DAY_FIRST] = "day-first",
+    [SAFEGUARD_DATES_MONTH_FIRST] = "month-first",
+};
+
+static gboolean
+exceeds (guint n, guint total, Limit limit)
+{
+  return n > limit.count && (guint64)n * 100 > (guint64)total * limit.percent;
+}
+
+gboolean
+safeguard_rows_are_many (guint n, guint total)
+{
+  return exceeds (n, total, MAX_LOST_ROWS);
+}
+
+/* --- the measurements */
+
+static const SafeguardNode *
+get_last (const SafeguardNight *self, const char *key)
+{
+  return self->last.measurements != NULL
+             ? safeguard_node_get (safeguard_document_get_root (self->last.measurements), key)
+             : NULL;
+}
+
+static const char *
+get_last_text (const SafeguardNight *self, const char *key)
+{
+  const SafeguardNode *node = get_last (self, key);
+
+  return node != NULL && node->kind == SAFEGUARD_NODE_SCALAR ? node->text : NULL;
+}
+
+static guint
+read_count (const SafeguardNode *node)
+{
+  return node != NULL && node->kind == SAFEGUARD_NODE_SCALAR
+             ? (guint)g_ascii_strtoull (node->text, NULL, 10)
+             : 0;
+}
+
+SafeguardDateOrder
+safeguard_night_get_last_date_order (const SafeguardNight *self)
+{
+  for (guint order = 0; order < G_N_ELEMENTS (date_orders); order++)
+    if (g_strcmp0 (get_last_text (self, "dates"), date_orders[order]) == 0)
+      return order;
+
+  return SAFEGUARD_DATES_NOT_KNOWN;
+}
+
+GHashTable *
+safeguard_night_list_known_gaps (const SafeguardNight *self)
+{
+  GHashTable *ids = g_hash_table_new (g_str_hash, g_str_equal);
+
+  SAFEGUARD_NODE_FOREACH (id, get_last (self, "lacking-rows"))
+    if (id->kind == SAFEGUARD_NODE_SCALAR)
+      g_hash_table_add (ids, (gpointer)id->text);
+
+  return ids;
+}
+
+/* A small feed can have the same rows for days, so its file's time counts too. (transfer full) */
+static char *
+identify_export (const SafeguardSource *source)
+{
+  return g_strdup_printf ("%s %" G_GINT64_FORMAT, source->digest, source->exported);
+}
+
+gboolean
+safeguard_night_is_repeat (const SafeguardNight *self)
+{
+  g_autofree char *export = identify_export (&self->source);
+
+  return g_strcmp0 (get_last_text (self, "export"), export) == 0;
+}
+
+/* (transfer container) */
+static GPtrArray *
+sort_keys (GHashTable *table)
+{
+  GPtrArray *keys = g_ptr_array_sized_new (g_hash_table_size (table));
+  GHashTableIter iterator;
+  gpointer key;
+
+  g_hash_table_iter_init (&iterator, table);
+  while (g_hash_table_iter_next (&iterator, &key, NULL))
+    g_ptr_array_add (keys, key);
+  g_ptr_array_sort (keys, safeguard_compare_strings);
+
+  return keys;
+}
+
+static void
+write_table (const SafeguardSourceTable *table, SafeguardJson *json)
+{
+  g_autoptr (GPtrArray) columns = sort_keys (table->columns);
+
+  safeguard_json_set_name (json, table->name);
+  safeguard_json_begin_object (json);
+  safeguard_json_add_integer (json, "rows", table->n_rows);
+  safeguard_json_begin_list (json, "used-columns");
+  for (guint i = 0; i < columns->len; i++)
+    if (g_hash_table_lookup (table->columns, columns->pdata[i]) != NULL)
+      safeguard_json_put_text (json, columns->pdata[i]);
+  safeguard_json_end_array (json);
+  safeguard_json_end_object (json);
+}
+
+static guint
+count_open (const SafeguardNight *self, const char *stage)
+{
+  return GPOINTER_TO_UINT (g_hash_table_lookup (self->tally.open, stage));
+}
+
+static void
+write_measurements (gpointer night, SafeguardJson *json)
+{
+  const SafeguardNight *self = night;
+  g_autofree char *export = identify_export (&self->source);
+  g_autoptr (GPtrArray) stages = sort_keys (self->tally.open);
+
+  safeguard_json_begin_object (json);
+  safeguard_json_add_text (json, "export", export);
+  safeguard_json_add_optional_text (json, "dates", date_orders[self->source.date_order]);
+  safeguard_json_set_name (json, "tables");
+  safeguard_json_begin_object (json);
+  for (guint i = 0; i < self->source.tables->len; i++)
+    write_table (self->source.tables->pdata[i], json);
+  safeguard_json_end_object (json);
+  safeguard_json_set_name (json, "open");
+  safeguard_json_begin_object (json);
+  for (guint i = 0; i < stages->len; i++)
+    safeguard_json_add_integer (json, stages->pdata[i], count_open (self, stages->pdata[i]));
+  safeguard_json_end_object (json);
+  safeguard_json_begin_list (json, "lacking-rows");
+  for (guint i = 0; i < self->records->len; i++)
+    {
+      const SafeguardPlannedRecord *record = self->records->pdata[i];
+
+      if (record->lacks_rows || record->has_failed)
+        safeguard_json_put_text (json, record->id);
+    }
+  safeguard_json_end_array (json);
+  safeguard_json_end_object (json);
+}
+
+SafeguardDocument *
+safeguard_night_measure (const SafeguardNight *self)
+{
+  return safeguard_document_write ("state", write_measurements, (gpointer)self, NULL);
+}
+
+/* --- the tests */
+
+static const SafeguardSourceTable *
+find_table (const SafeguardSource *source, const char *name)
+{
+  for (guint i = 0; i < source->tables->len; i++)
+    if (g_strcmp0 (((SafeguardSourceTable *)source->tables->pdata[i])->name, name) == 0)
+      return source->tables->pdata[i];
+
+  return NULL;
+}
+
+static void
+judge_table (SafeguardNight *self, const SafeguardNode *last)
+{
+  const SafeguardSourceTable *table = find_table (&self->source, last->key);
+  guint n_before = read_count (safeguard_node_get (last, "rows"));
+  guint n_now = table != NULL ? table->n_rows + self->tally.n_accepted_rows : 0;
+
+  if (n_now < n_before && (n_now == 0 || safeguard_rows_are_many (n_before - n_now, n_before)))
+    safeguard_hold_reasons_add (self->reasons, "shrunk", "%s has %u rows, but had %u", last->key,
+                                table != NULL ? table->n_rows : 0, n_before);
+  SAFEGUARD_NODE_FOREACH (column, table != NULL ? safeguard_node_get (last, "used-columns") : NULL)
+    if (column->kind == SAFEGUARD_NODE_SCALAR
+        && !g_hash_table_contains (table->columns, column->text))
+      safeguard_hold_reasons_add (self->reasons, "column-gone", "%s no longer has the column '%s'",
+                                  last->key, column->text);
+}
+
+/* In a small feed, a few rows can be most of them. */
+static gboolean
+is_most (guint n, guint total)
+{
+  return n > 1 && n > total / 2;
+}
+
+static void
+judge_rows (SafeguardNight *self)
+{
+  const SafeguardNightTally *tally = &self->tally;
+  guint n_rows = tally->n_stored_rows;
+  guint n_rejected = tally->n_spoiled_rows + tally->n_rejected_new_rows;
+  g_autoptr (GPtrArray) types = sort_keys (tally->types);
+
+  if (safeguard_rows_are_many (tally->n_lost_rows, n_rows) || is_most (tally->n_lost_rows, n_rows))
+    safeguard_hold_reasons_add (self->reasons, "rows-lost", "%u of the %u stored rows are missing",
+                                tally->n_lost_rows, n_rows);
+  if ((n_rows > 0 && safeguard_rows_are_many (n_rejected, n_rows))
+      || is_most (tally->n_spoiled_rows, n_rows))
+    safeguard_hold_reasons_add (self->reasons, "rows-rejected",
+                                "%u rows are newly rejected, and %u are stored", n_rejected,
+                                n_rows);
+  for (guint i = 0; i < types->len; i++)
+    {
+      const SafeguardTypeTally *type = g_hash_table_lookup (tally->types, types->pdata[i]);
+
+      if (exceeds (type->n_losing, type->n_having, MAX_LOSING_RECORDS))
+        safeguard_hold_reasons_add (self->reasons, "type-lost",
+                                    "%u of the %u records with a recent '%s' row would lose one",
+                                    type->n_losing, type->n_having, (char *)types->pdata[i]);
+    }
+}
+
+static void
+judge_records (SafeguardNight *self)
+{
+  const SafeguardNightTally *tally = &self->tally;
+
+  if (tally->n_respelt_ids > 0 || exceeds (tally->n_moved, tally->n_stored, MAX_LOSING_RECORDS)
+      || is_most (tally->n_moved, tally->n_stored))
+    safeguard_hold_reasons_add (self->reasons, "ids-changed",
+                                "new ids look like those of omitted records (%u in all), so those "
+                                "records would be replaced",
+                                tally->n_respelt_ids + tally->n_moved);
+  else if (exceeds (tally->n_omitted_open, tally->n_stored, MAX_LOSING_RECORDS))
+    safeguard_hold_reasons_add (self->reasons, "records-omitted",
+                                "%u open records are newly omitted", tally->n_omitted_open);
+  if (exceeds (tally->n_failed, tally->n_stored, MAX_LOSING_RECORDS))
+    safeguard_hold_reasons_add (self->reasons, "records-failed",
+                                "%u of the %u stored records cannot be synced", tally->n_failed,
+                                tally->n_stored);
+}
+
+/* This compares totals, so that weeks of ordinary endings do not hold a night after a gap. */
+static void
+judge_stages (SafeguardNight *self)
+{
+  SAFEGUARD_NODE_FOREACH (stage, get_last (self, "open"))
+    {
+      guint n_before = read_count (stage);
+      guint n_now = stage->key != NULL ? count_open (self, stage->key) : n_before;
+
+      if (n_now >= n_before || !exceeds (n_before - n_now, n_before, MAX_ENDED_STAGES))
+        continue;
+      if (g_str_equal (stage->key, SAFEGUARD_NIGHT_OPEN_CASES))
+        safeguard_hold_reasons_add (self->reasons, "cases-ended",
+                                    "the number of open cases would fall from %u to %u", n_before,
+                                    n_now);
+      else
+        safeguard_hold_reasons_add (
+            self->reasons, "stages-ended",
+            "the number of cases in the stage '%s' would fall from %u to %u", stage->key, n_before,
+            n_now);
+    }
+}
+
+static void
+judge_dates (SafeguardNight *self)
+{
+  SafeguardDateOrder last = safeguard_night_get_last_date_order (self);
+  SafeguardDateOrder order = self->source.date_order;
+  gboolean is_usual = last == SAFEGUARD_DATES_NOT_KNOWN && order == SAFEGUARD_DATES_DAY_FIRST
+                      && self->source.is_date_order_shown;
+
+  if (order != last && !is_usual && self->tally.n_redated > 0)
+    safeguard_hold_reasons_add (
+        self->reasons, "dates-changed",
+        "dates such as 09/02/2026 would be read with the %s first, which may change stored rows",
+        order == SAFEGUARD_DATES_MONTH_FIRST ? "month" : "day");
+}
+
+void
+safeguard_night_judge (SafeguardNight *self)
+{
+  for (guint i = 0; i < self->source.faults->len; i++)
+    {
+      const SafeguardHoldReason *fault
+          = &g_array_index (self->source.faults, SafeguardHoldReason, i);
+
+      safeguard_hold_reasons_add (self->reasons, fault->why, "%s", fault->problem);
+    }
+  SAFEGUARD_NODE_FOREACH (table, get_last (self, "tables"))
+    if (table->key != NULL)
+      judge_table (self, table);
+  judge_dates (self);
+  judge_records (self);
+  judge_rows (self);
+  judge_stages (self);
+}

@@ -1,0 +1,102 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Updates a folder of fed records from one export of their rows, for `safeguard sync`. It plans
+ * every record, judges the plan, and only then writes. */
+#pragma once
+
+#include <safeguard/safeguard.h>
+
+/* --- the export */
+
+typedef struct
+{
+  char *id;
+  GString *rows; /* a JSON list without its closing bracket */
+  guint n_rows;
+  gboolean has_ambiguous_date; /* such as 09/02/2026 */
+} SafeguardSourceRecord;
+
+/* The next night is held if a table has gone, has lost a column or has shrunk. */
+typedef struct
+{
+  char *name; /* for the report, such as "the file" */
+  guint n_rows;
+  GHashTable *columns; /* from each heading to whether any row has a value there */
+} SafeguardSourceTable;
+
+/* A line that is no record's row. Its text is never kept, because it may be part of a note. */
+typedef struct
+{
+  char *place;         /* such as "line 7" */
+  const char *problem; /* static */
+  gboolean has_danger;
+} SafeguardStrayLine;
+
+typedef struct
+{
+  const char *why; /* a static id, such as "cut" */
+  char *problem;   /* with no full stop */
+} SafeguardHoldReason;
+
+typedef enum
+{
+  SAFEGUARD_DATES_NOT_KNOWN,
+  SAFEGUARD_DATES_DAY_FIRST,
+  SAFEGUARD_DATES_MONTH_FIRST,
+} SafeguardDateOrder;
+
+/* The rows of one export, whatever its format. */
+typedef struct
+{
+  GPtrArray *records; /* of SafeguardSourceRecord, in the order of the export */
+  GHashTable *by_id;
+  GPtrArray *tables; /* of SafeguardSourceTable */
+  /* The table whose lines are the rows themselves, so that a repeat counts once; or NULL. */
+  SafeguardSourceTable *row_table;
+  GArray *strays;           /* of SafeguardStrayLine. If there are any, no row is retracted */
+  GArray *faults;           /* of SafeguardHoldReason, for each part that was cut or not read */
+  GPtrArray *unread_sheets; /* their names */
+  char *digest;             /* of the whole export, in hexadecimal */
+  gint64 exported;          /* when it was written, in seconds since 1970; or 0 */
+
+  /* This starts as the last night's. The reader changes it if the export shows another. */
+  SafeguardDateOrder date_order;
+  gboolean is_date_order_shown; /* by a date such as 25/12/2026 */
+} SafeguardSource;
+
+/* @row is a JSON object. The record is borrowed from @self. */
+SafeguardSourceRecord *
+safeguard_source_add_row (SafeguardSource *self, const char *record, const char *row);
+/* The table is borrowed from @self. */
+SafeguardSourceTable *safeguard_source_add_table (SafeguardSource *self, const char *name);
+/* @reasons are SafeguardHoldReasons. */
+void safeguard_hold_reasons_add (GArray *reasons, const char *why, const char *format, ...)
+    G_GNUC_PRINTF (3, 4);
+
+/* --- the night */
+
+typedef struct _SafeguardFolderSync SafeguardFolderSync;
+
+/* Fills the empty @source. If it fails, the rows that it has added are searched for danger. */
+typedef gboolean (*SafeguardSourceReader) (const SafeguardFolderSync *options,
+                                           SafeguardSource *source,
+                                           GError **error);
+
+/* Everything is borrowed. */
+struct _SafeguardFolderSync
+{
+  SafeguardArea *area; /* its current time is the time of the night */
+  const char *kind;
+  const char *file, *folder;
+  SafeguardSourceReader read; /* NULL for a CSV file or a workbook of rows */
+  const char *live_from;      /* NULL: a new record takes the date that the others have */
+  const char *recorded_by;    /* or NULL */
+  /* The code of a held night, and the records whose missing rows really were deleted; or NULL. */
+  const char *const *accepted;
+  gboolean is_dry_run;
+  SafeguardProgressCallback progress; /* it counts records; or NULL */
+};
+
+/* Returns a report as JSON. A held night, and a problem with one record, are in the report. An
+ * error changes no record, and its path is "live-from" if a new record needs that date.
+ * (transfer full) */
+char *safeguard_folder_sync (const SafeguardFolderSync *options, GError **error);

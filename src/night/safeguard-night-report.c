@@ -1,0 +1,243 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Gathers a night's problems, and writes its report as JSON. */
+#include "safeguard-night-internal.h"
+
+#include "safeguard-error-parts-private.h"
+
+/* --- problems */
+
+void
+safeguard_night_add_problem (SafeguardNight *self,
+                             const char *record,
+                             const char *row,
+                             const char *outcome,
+                             const char *why,
+                             const char *problem)
+{
+  SafeguardNightProblem added
+      = {g_strdup (record), g_strdup (row), outcome, g_intern_string (why), g_strdup (problem)};
+
+  g_array_append_val (self->problems, added);
+}
+
+void
+safeguard_night_add_failure (SafeguardNight *self,
+                             SafeguardPlannedRecord *record,
+                             const GError *error)
+{
+  SafeguardIssue *issue = safeguard_error_peek_issue (error);
+  g_autofree char *problem = g_strjoin (". ", safeguard_issue_get_message (issue),
+                                        safeguard_issue_get_remedy (issue), NULL);
+
+  safeguard_night_add_problem (self, record != NULL ? record->id : NULL, NULL, "not-synced",
+                               safeguard_error_lookup ((SafeguardError)error->code)->nick, problem);
+  if (record != NULL)
+    record->in_danger |= safeguard_error_has_danger (error);
+}
+
+void
+safeguard_night_problem_clear (gpointer self)
+{
+  SafeguardNightProblem *problem = self;
+
+  g_free (problem->record);
+  g_free (problem->row);
+  g_free (problem->problem);
+}
+
+static void
+write_problem (const SafeguardNightProblem *problem, SafeguardJson *json)
+{
+  safeguard_json_begin_object (json);
+  safeguard_json_add_text (json, "record", problem->record);
+  safeguard_json_add_text (json, "row", problem->row);
+  safeguard_json_add_text (json, "outcome", problem->outcome);
+  safeguard_json_add_text (json, "why", problem->why);
+  safeguard_json_add_text (json, "problem", problem->problem);
+  safeguard_json_end_object (json);
+}
+
+static void
+write_problems (const SafeguardNight *self, SafeguardJson *json)
+{
+  safeguard_json_begin_list (json, "problems");
+  for (guint i = 0; i < self->source.strays->len; i++)
+    {
+      const SafeguardStrayLine *line = &g_array_index (self->source.strays, SafeguardStrayLine, i);
+      g_autofree char *text = g_strconcat (
+          line->problem, ". It may be any record's row, so missing rows are kept.", NULL);
+
+      write_problem (&(SafeguardNightProblem){NULL, line->place, "rejected", "missing-key", text},
+                     json);
+    }
+  for (guint i = 0; i < self->problems->len; i++)
+    write_problem (&g_array_index (self->problems, SafeguardNightProblem, i), json);
+  safeguard_json_end_array (json);
+}
+
+/* --- records */
+
+static gboolean
+is_held (const SafeguardNight *self)
+{
+  return self->reasons->len > 0;
+}
+
+static gboolean
+is_written (const SafeguardNight *self, const SafeguardPlannedRecord *record)
+{
+  return !is_held (self) && record->text != NULL && !record->has_failed;
+}
+
+static void
+write_danger (const SafeguardNight *self, SafeguardJson *json)
+{
+  safeguard_json_begin_list (json, "in_danger");
+  for (guint i = 0; i < self->source.strays->len; i++)
+    if (g_array_index (self->source.strays, SafeguardStrayLine, i).has_danger)
+      safeguard_json_put_text (json,
+                               g_array_index (self->source.strays, SafeguardStrayLine, i).place);
+  for (guint i = 0; i < self->records->len; i++)
+    {
+      const SafeguardPlannedRecord *record = self->records->pdata[i];
+
+      if (record->in_danger || record->was_in_danger)
+        safeguard_json_put_text (json, record->id);
+    }
+  safeguard_json_end_array (json);
+}
+
+static void
+write_hold (const SafeguardNight *self, SafeguardJson *json)
+{
+  g_autofree char *code
+      = is_held (self) ? g_strndup (self->source.digest, SAFEGUARD_NIGHT_CODE_LENGTH) : NULL;
+
+  safeguard_json_begin_list (json, "held");
+  for (guint i = 0; i < self->reasons->len; i++)
+    {
+      const SafeguardHoldReason *reason = &g_array_index (self->reasons, SafeguardHoldReason, i);
+
+      safeguard_json_begin_object (json);
+      safeguard_json_add_text (json, "why", reason->why);
+      safeguard_json_add_text (json, "problem", reason->problem);
+      safeguard_json_end_object (json);
+    }
+  safeguard_json_end_array (json);
+  safeguard_json_add_text (json, "accept", code);
+  safeguard_json_begin_list (json, "urgent");
+  for (guint i = 0; is_held (self) && i < self->records->len; i++)
+    {
+      const SafeguardPlannedRecord *record = self->records->pdata[i];
+
+      if (record->urgent_task == NULL || record->in_danger)
+        continue;
+      safeguard_json_begin_object (json);
+      safeguard_json_add_text (json, "record", record->id);
+      safeguard_json_add_text (json, "task", record->urgent_task);
+      safeguard_json_end_object (json);
+    }
+  safeguard_json_end_array (json);
+}
+
+static void
+write_counts (const SafeguardNight *self, SafeguardJson *json)
+{
+  guint n_created = 0, n_changed = 0, n_unchanged = 0, n_retracted = 0;
+
+  for (guint i = 0; i < self->records->len; i++)
+    {
+      const SafeguardPlannedRecord *record = self->records->pdata[i];
+
+      if (is_written (self, record))
+        {
+          ++*(record->is_new ? &n_created : &n_changed);
+          n_retracted += record->n_retracted;
+        }
+      else
+        n_unchanged += !record->is_new && !record->is_omitted && !record->has_failed;
+    }
+  safeguard_json_add_integer (json, "created", n_created);
+  safeguard_json_add_integer (json, "changed", n_changed);
+  safeguard_json_add_integer (json, "unchanged", n_unchanged);
+  safeguard_json_add_integer (json, "retracted", n_retracted);
+}
+
+typedef enum
+{
+  OMITTED,
+  ORDER_ASSUMED,
+  DANGER_ENDED,
+  PROTECTION_ENDED,
+  HISTORY_ENDED,
+  N_LISTS,
+} List;
+
+static gboolean
+is_in_list (const SafeguardNight *self, const SafeguardPlannedRecord *record, List list)
+{
+  if (list == OMITTED)
+    return record->is_omitted && record->n_rows > 0 && !is_written (self, record);
+  if (list == ORDER_ASSUMED)
+    return record->is_order_assumed;
+  if (!is_written (self, record))
+    return FALSE;
+  if (list == DANGER_ENDED)
+    return record->amendment_ended_danger;
+  if (list == PROTECTION_ENDED)
+    return record->amendment_ended_protection && !record->amendment_ended_danger;
+
+  return record->history_ended_protection;
+}
+
+static void
+write_lists (const SafeguardNight *self, SafeguardJson *json)
+{
+  static const char *const names[N_LISTS] = {"omitted", "order_assumed", "danger_ended",
+                                             "protection_ended", "history_ended_protection"};
+
+  for (List list = 0; list < N_LISTS; list++)
+    {
+      safeguard_json_begin_list (json, names[list]);
+      for (guint i = 0; i < self->records->len; i++)
+        if (is_in_list (self, self->records->pdata[i], list))
+          safeguard_json_put_text (json, ((SafeguardPlannedRecord *)self->records->pdata[i])->id);
+      safeguard_json_end_array (json);
+    }
+}
+
+static void
+write_text (gpointer text, SafeguardJson *json)
+{
+  safeguard_json_put_text (json, text);
+}
+
+static gboolean
+has_ambiguous_date (const SafeguardSource *source)
+{
+  for (guint i = 0; i < source->records->len; i++)
+    if (((const SafeguardSourceRecord *)source->records->pdata[i])->has_ambiguous_date)
+      return TRUE;
+
+  return FALSE;
+}
+
+char *
+safeguard_night_report (const SafeguardNight *self)
+{
+  g_autoptr (SafeguardJson) json = safeguard_json_new_line ();
+
+  safeguard_json_begin_object (json);
+  write_danger (self, json);
+  write_hold (self, json);
+  write_problems (self, json);
+  write_counts (self, json);
+  write_lists (self, json);
+  safeguard_json_add_items (json, "unread_sheets", self->source.unread_sheets, write_text);
+  safeguard_json_add_boolean (json, "month_first",
+                              self->source.date_order == SAFEGUARD_DATES_MONTH_FIRST
+                                  && has_ambiguous_date (&self->source));
+  safeguard_json_end_object (json);
+
+  return safeguard_json_to_text (json);
+}

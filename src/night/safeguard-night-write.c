@@ -1,0 +1,207 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Writes a night's records, and the state that tells lists whether they are out of date. */
+#include "safeguard-night-internal.h"
+
+#include "safeguard-calendar-private.h"
+#include "safeguard-encoding-private.h"
+#include "safeguard-fund-text-private.h"
+#include "safeguard-held-file-private.h"
+#include "safeguard-issue-remedy-private.h"
+
+#define UNFINISHED "the last sync did not finish"
+
+/* A list names at most this many records, apart from those in danger. */
+static constexpr guint MAX_UNSTORED = 1000;
+
+/* --- the state */
+
+char *
+safeguard_night_make_state_path (const SafeguardNight *self, const char *prefix)
+{
+  g_autofree char *name = g_strconcat (prefix, safeguard_area_get_id (self->options->area), "-",
+                                       self->options->kind, NULL);
+
+  return g_build_filename (self->options->folder, SAFEGUARD_NIGHT_STATE_FOLDER, name, NULL);
+}
+
+static void
+list_unstored (SafeguardNight *self)
+{
+  SafeguardNightState *state = &self->last;
+
+  for (guint i = 0; i < self->source.strays->len; i++)
+    {
+      const SafeguardStrayLine *line = &g_array_index (self->source.strays, SafeguardStrayLine, i);
+
+      if (line->has_danger)
+        safeguard_night_state_add_unstored (state, line->place, NULL, TRUE);
+    }
+  for (guint i = 0; i < self->records->len; i++)
+    {
+      const SafeguardPlannedRecord *record = self->records->pdata[i];
+      gboolean is_waiting = state->failure != NULL && record->text != NULL;
+      gboolean has_danger = record->in_danger && !record->was_in_danger;
+      gboolean has_task = record->urgent_task != NULL && !record->in_danger;
+
+      if ((record->has_failed || (is_waiting && (has_danger || has_task)))
+          && (has_danger || state->unstored->len < MAX_UNSTORED))
+        safeguard_night_state_add_unstored (state, record->id, record->urgent_task, has_danger);
+    }
+}
+
+static gboolean
+write_state (SafeguardNight *self, const char *failure, GError **error)
+{
+  g_autofree char *path = safeguard_night_make_state_path (self, "");
+
+  g_free (self->last.failure);
+  self->last.failure = g_strdup (failure);
+  list_unstored (self);
+
+  char *text = safeguard_night_state_to_json (&self->last);
+  g_autoptr (GBytes) content = g_bytes_new_take (text, strlen (text));
+
+  return safeguard_output_write (
+      &(SafeguardOutput){.path = path, .content = content, .is_private = TRUE, .force = TRUE},
+      error);
+}
+
+/* Danger that an earlier night could not store stays listed until a night is accepted. */
+static void
+keep_earlier_danger (SafeguardNight *self)
+{
+  GArray *unstored = self->last.unstored;
+
+  for (guint i = unstored->len; i-- > 0;)
+    {
+      const SafeguardUnstoredRows *rows = &g_array_index (unstored, SafeguardUnstoredRows, i);
+      const SafeguardPlannedRecord *record = g_hash_table_lookup (self->by_id, rows->record);
+      gboolean is_listed_again
+          = record != NULL
+            && (record->in_danger || (!rows->has_danger && record->urgent_task != NULL));
+
+      for (guint j = 0; record == NULL && j < self->source.strays->len; j++)
+        {
+          const SafeguardStrayLine *line
+              = &g_array_index (self->source.strays, SafeguardStrayLine, j);
+
+          is_listed_again |= line->has_danger && g_str_equal (line->place, rows->record);
+        }
+      if (is_listed_again || (!rows->has_danger && rows->task == NULL))
+        g_array_remove_index (unstored, i);
+    }
+}
+
+gboolean
+safeguard_night_write_failure (SafeguardNight *self, const char *failure, GError **error)
+{
+  keep_earlier_danger (self);
+
+  return write_state (self, failure, error);
+}
+
+/* The day after the first whole working day with no new export. Only a child's case changes often
+ * enough for that to matter. */
+static SafeguardDayNumber
+find_stale_day (const SafeguardNight *self)
+{
+  g_autoptr (SafeguardPolicy) policy
+      = safeguard_area_get_policy (self->options->area, self->now.day, NULL);
+  SafeguardCalendar *calendar
+      = policy != NULL ? safeguard_policy_get_calendar (policy, NULL) : NULL;
+
+  if (calendar == NULL || !safeguard_kind_find (self->options->kind, NULL)->is_about_child)
+    return 0;
+
+  SafeguardDayNumber day = safeguard_working_days_add (
+      safeguard_calendar_peek_working_days (calendar), self->now.day, 1);
+
+  return day != 0 ? day + 1 : 0;
+}
+
+static gboolean
+write_accepted (SafeguardNight *self, GError **error)
+{
+  SafeguardNightState *state = &self->last;
+
+  if (!safeguard_night_is_repeat (self))
+    {
+      state->as_at = self->now;
+      state->stale_from = find_stale_day (self);
+    }
+  g_clear_pointer (&state->measurements, safeguard_document_unref);
+  state->measurements = safeguard_night_measure (self);
+  g_array_set_size (state->unstored, 0);
+
+  return write_state (self, NULL, error);
+}
+
+/* --- the records */
+
+char *
+safeguard_night_make_checksum (GBytes *text)
+{
+  return g_compute_checksum_for_bytes (G_CHECKSUM_MD5, text);
+}
+
+/* The plan must not undo what somebody has done since, such as an erasure. */
+static gboolean
+check_unchanged (const SafeguardPlannedRecord *record, SafeguardHeldFile *file, GError **error)
+{
+  g_autoptr (GBytes) bytes = safeguard_held_file_read (file, SAFEGUARD_FUND_MAX_BYTES, NULL, error);
+
+  if (bytes == NULL)
+    return FALSE;
+
+  g_autoptr (GBytes) text
+      = g_bytes_get_size (bytes) > 0 ? safeguard_encoding_decode_bytes ("", bytes, NULL) : NULL;
+  g_autofree char *checksum = text != NULL ? safeguard_night_make_checksum (text) : NULL;
+
+  if (record->is_new ? g_bytes_get_size (bytes) == 0
+                     : g_strcmp0 (checksum, record->old_checksum) == 0)
+    return TRUE;
+
+  return safeguard_error_set_advised (
+      error, SAFEGUARD_ERROR_SAVE_CONFLICT,
+      "the record was not saved, because its file changed during the sync", "Run the sync again.");
+}
+
+static gboolean
+write_record (SafeguardPlannedRecord *record, GError **error)
+{
+  char *line = g_strconcat (record->text, "\n", NULL);
+  g_autoptr (GBytes) content = g_bytes_new_take (line, strlen (line));
+
+  if (g_bytes_get_size (content) >= SAFEGUARD_FUND_MAX_BYTES)
+    return safeguard_error_set_advised (error, SAFEGUARD_ERROR_TOO_LARGE,
+                                        "the record was not saved, because it is too large",
+                                        "Archive the record, and feed the rows to a new one.");
+
+  g_autoptr (SafeguardHeldFile) file = safeguard_held_file_new (record->path, TRUE, error);
+
+  return file != NULL && check_unchanged (record, file, error)
+         && safeguard_held_file_replace (file, content, error);
+}
+
+gboolean
+safeguard_night_write (SafeguardNight *self, GError **error)
+{
+  g_autoptr (GError) failure = NULL;
+
+  if (!safeguard_night_write_failure (self, UNFINISHED, error))
+    return FALSE;
+  for (guint i = 0; i < self->records->len; i++)
+    {
+      SafeguardPlannedRecord *record = self->records->pdata[i];
+
+      if (record->text == NULL || write_record (record, &failure))
+        continue;
+      safeguard_night_add_failure (self, record, failure);
+      record->has_failed = TRUE;
+      g_clear_error (&failure);
+    }
+  if (!write_accepted (self, &failure))
+    safeguard_night_add_failure (self, NULL, failure);
+
+  return TRUE;
+}

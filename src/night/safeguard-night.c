@@ -1,0 +1,228 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-night-private.h"
+
+#include <errno.h>
+#include <glib/gstdio.h>
+
+#include "safeguard-error-danger-private.h"
+#include "safeguard-error-parts-private.h"
+#include "safeguard-held-file-private.h"
+#include "safeguard-night-internal.h"
+
+static SafeguardNight
+make_night (const SafeguardFolderSync *options)
+{
+  SafeguardNight self
+      = {.options = options,
+         .now = safeguard_area_get_now (options->area),
+         .records = g_ptr_array_new_with_free_func (safeguard_planned_record_free),
+         .by_id = g_hash_table_new (g_str_hash, g_str_equal),
+         .problems = g_array_new (FALSE, FALSE, sizeof (SafeguardNightProblem)),
+         .tally = {.types = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free),
+                   .open = g_hash_table_new (g_str_hash, g_str_equal)},
+         .reasons = safeguard_hold_reasons_new ()};
+
+  g_array_set_clear_func (self.problems, safeguard_night_problem_clear);
+
+  return self;
+}
+
+static void
+clear_night (SafeguardNight *self)
+{
+  safeguard_night_state_clear (&self->last);
+  safeguard_source_clear (&self->source);
+  g_free (self->live_from);
+  g_hash_table_unref (self->by_id);
+  g_ptr_array_unref (self->records);
+  g_array_unref (self->problems);
+  g_hash_table_unref (self->tally.types);
+  g_hash_table_unref (self->tally.open);
+  g_array_unref (self->reasons);
+}
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (SafeguardNight, clear_night)
+
+/* --- the folder */
+
+static gboolean
+has_state_folder (const SafeguardNight *self)
+{
+  g_autofree char *path
+      = g_build_filename (self->options->folder, SAFEGUARD_NIGHT_STATE_FOLDER, NULL);
+
+  return g_file_test (path, G_FILE_TEST_IS_DIR);
+}
+
+/* Makes the folder, and waits for any other sync of this feed. It does nothing if @lock is set. */
+static gboolean
+take_lock (const SafeguardNight *self, SafeguardHeldFile **lock, GError **error)
+{
+  g_autofree char *path = safeguard_night_make_state_path (self, ".lock-");
+  g_autofree char *folder = g_path_get_dirname (path);
+
+  if (*lock != NULL)
+    return TRUE;
+  if (g_mkdir_with_parents (folder, 0700) != 0)
+    return safeguard_output_fail (self->options->folder, g_strerror (errno), NULL, error);
+  *lock = safeguard_held_file_new (path, TRUE, error);
+
+  return *lock != NULL;
+}
+
+/* If the state is damaged, the night is compared only with the records, and then replaces it. */
+static void
+read_state (SafeguardNight *self)
+{
+  g_autofree char *path = safeguard_night_make_state_path (self, "");
+  g_autofree char *text = safeguard_night_state_load (path);
+
+  safeguard_night_state_read (&self->last, text);
+}
+
+/* --- a night that fails */
+
+/* Finds the danger in rows that have not been planned. */
+static void
+search_rows (SafeguardNight *self)
+{
+  for (guint i = 0; i < self->source.records->len; i++)
+    {
+      SafeguardPlannedRecord *record = self->records->pdata[i];
+      g_autofree char *text = safeguard_source_record_take_rows (self->source.records->pdata[i]);
+
+      record->in_danger = safeguard_record_text_has_danger (
+          self->options->area, text, strlen (text) > SAFEGUARD_DOCUMENT_MAX_BYTES);
+      record->has_failed = record->in_danger;
+    }
+}
+
+static gboolean
+has_danger (const SafeguardNight *self)
+{
+  for (guint i = 0; i < self->source.strays->len; i++)
+    if (g_array_index (self->source.strays, SafeguardStrayLine, i).has_danger)
+      return TRUE;
+  for (guint i = 0; i < self->records->len; i++)
+    if (((const SafeguardPlannedRecord *)self->records->pdata[i])->in_danger)
+      return TRUE;
+
+  return FALSE;
+}
+
+static void
+mark_out_of_date (SafeguardNight *self, SafeguardHeldFile **lock, const char *reason)
+{
+  g_autoptr (GError) error = NULL;
+
+  if (self->options->is_dry_run || !safeguard_night_is_folder_fed (self))
+    return;
+  if (!take_lock (self, lock, &error) || !safeguard_night_write_failure (self, reason, &error))
+    safeguard_night_add_failure (self, NULL, error);
+}
+
+/* --- the night */
+
+/* Returns the first that is neither the night's code nor one of its records, or NULL. */
+static const char *
+read_accepted (SafeguardNight *self)
+{
+  const char *unknown = NULL;
+
+  for (const char *const *text = self->options->accepted; text != NULL && *text != NULL; text++)
+    if (strlen (*text) == SAFEGUARD_NIGHT_CODE_LENGTH
+        && g_ascii_strncasecmp (*text, self->source.digest, SAFEGUARD_NIGHT_CODE_LENGTH) == 0)
+      self->is_released = TRUE;
+    else if (unknown == NULL && !g_hash_table_contains (self->by_id, *text))
+      unknown = *text;
+
+  return unknown;
+}
+
+static gboolean
+read_source (SafeguardNight *self, SafeguardHeldFile **lock, GError **error)
+{
+  SafeguardSourceReader read
+      = self->options->read != NULL ? self->options->read : safeguard_row_file_read;
+
+  safeguard_source_init (&self->source, safeguard_night_get_last_date_order (self));
+
+  gboolean is_read = read (self->options, &self->source, error);
+
+  safeguard_night_find_records (self);
+  if (is_read && safeguard_night_check_options (self, error))
+    return TRUE;
+  search_rows (self);
+  mark_out_of_date (self, lock,
+                    is_read ? "the last sync was given a wrong option"
+                            : "the last sync could not read its export");
+
+  return FALSE;
+}
+
+static gboolean
+has_changes (const SafeguardNight *self)
+{
+  for (guint i = 0; i < self->records->len; i++)
+    if (((const SafeguardPlannedRecord *)self->records->pdata[i])->text != NULL)
+      return TRUE;
+
+  return FALSE;
+}
+
+static gboolean
+run (SafeguardNight *self, GError **error)
+{
+  g_autoptr (SafeguardHeldFile) lock = NULL;
+
+  if (safeguard_kind_find (self->options->kind, error) == NULL
+      || (!self->options->is_dry_run && has_state_folder (self) && !take_lock (self, &lock, error)))
+    return FALSE;
+  read_state (self);
+  if (!read_source (self, &lock, error))
+    return FALSE;
+
+  const char *unknown = read_accepted (self);
+
+  self->is_released &= unknown == NULL;
+  safeguard_night_plan (self);
+  if (!self->is_released)
+    safeguard_night_judge (self);
+  if (unknown == NULL && self->reasons->len == 0)
+    return self->options->is_dry_run
+           || !(has_changes (self) || safeguard_night_is_folder_fed (self))
+           || (take_lock (self, &lock, error) && safeguard_night_write (self, error));
+
+  gboolean is_held = self->reasons->len > 0;
+  g_autofree char *mistake
+      = unknown != NULL ? g_strdup_printf ("'%.80s' is not this night's code or the id of one of "
+                                           "its records, so it cannot be accepted",
+                                           unknown)
+                        : NULL;
+
+  safeguard_night_find_stored_danger (self);
+  mark_out_of_date (self, &lock,
+                    is_held ? "the last sync was held, because its export may be broken"
+                            : "the last sync was given a wrong option");
+  if (!is_held)
+    return safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE, "accept",
+                                              "Correct it, or leave it out. No record was changed.",
+                                              "%s", mistake);
+  if (mistake != NULL)
+    safeguard_hold_reasons_add (self->reasons, "wrong-accept", "%s", mistake);
+
+  return TRUE;
+}
+
+char *
+safeguard_folder_sync (const SafeguardFolderSync *options, GError **error)
+{
+  g_auto (SafeguardNight) self = make_night (options);
+
+  if (run (&self, error))
+    return safeguard_night_report (&self);
+  if (error != NULL && self.source.strays != NULL && has_danger (&self))
+    safeguard_error_add_danger (*error);
+
+  return NULL;
+}
