@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "safeguard-feed-notices-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-string-chunk-printf-private.h"
 #include "safeguard-wording-private.h"
@@ -57,6 +58,7 @@ safeguard_compose (const SafeguardDocumentType *type,
                             .entries = entries};
   const char *name = type->layout != NULL ? safeguard_node_say (type->layout, "name")
                                           : safeguard_composer_text (&self, "name");
+  guint n_rejected = safeguard_feed_notices_count_rejected (result);
 
   safeguard_paper_set_name (self.paper, name);
   safeguard_paper_set_title (self.paper, name);
@@ -67,6 +69,10 @@ safeguard_compose (const SafeguardDocumentType *type,
                                                                    context->area, context->policy)),
                                "date", safeguard_composer_date (&self, context->at.day), NULL),
       safeguard_composer_text (&self, "page"), safeguard_composer_text (&self, "page-of"));
+  if (n_rejected > 0)
+    safeguard_paper_add_notice (
+        self.paper,
+        safeguard_composer_take (&self, safeguard_feed_notices_say_rejected (n_rejected)));
   type->compose (&self);
   g_clear_pointer (&self.trail, safeguard_audit_trail_free);
 

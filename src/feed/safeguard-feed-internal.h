@@ -1,32 +1,65 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The steps of one call of sync(), which are check, settle and store. */
+/* The steps of one call of sync(), which are read, check, order, weigh and store. */
 #pragma once
 
 #include "safeguard-feed-log-private.h"
+#include "safeguard-plan-private.h"
 #include "safeguard-rows-private.h"
+#include "safeguard-vocabulary-private.h"
 
 #define SAFEGUARD_DIGEST_BYTES 12
+
+/* The most evaluations in one search, which keeps the time linear. The latest rows are tried. */
+#define SAFEGUARD_SYNC_MAX_TRIALS 20
+
+/* What a row ended that its source should know about. The last matters most. */
+typedef enum
+{
+  SAFEGUARD_LOSS_NONE,
+  SAFEGUARD_LOSS_AS_HISTORY,
+  SAFEGUARD_LOSS_OF_PROTECTION,
+  SAFEGUARD_LOSS_OF_DANGER,
+} SafeguardLoss;
+
+/* What can count in place of a rejected row. */
+typedef struct
+{
+  SafeguardRow own;        /* the row as it was given */
+  SafeguardEvent *earlier; /* its last accepted version; or NULL */
+  SafeguardEvent *news;    /* the harm that it reports, beyond that version; or NULL */
+  gboolean is_disputed;    /* it disagrees with that version */
+  gboolean has_harm;       /* it may report harm that the version does not */
+  gboolean has_death;      /* it reports a death, which @news leaves out */
+  gboolean has_danger;     /* its type or its fields report danger */
+  gboolean has_text_danger;
+} SafeguardStandIn;
 
 /* A row that the record is to have. */
 typedef struct
 {
-  SafeguardRow row; /* empty until the rows need ordering */
+  SafeguardRow row; /* the place of whatever counts. It is empty until the rows need ordering */
   const char *id;
   const SafeguardLoggedRow *logged; /* NULL if the row is new */
   const SafeguardNode *given;       /* NULL if the row is missing from the extract, but stays */
   char digest[2 * SAFEGUARD_DIGEST_BYTES + 1];
   gboolean is_unchanged; /* it has the digest of its current version */
+  gboolean is_deleted;   /* it is missing, and stays only if losing it would end protection */
 
   SafeguardNode *nodes;        /* @given without its empty values */
   char *date;                  /* the text of `at` in @nodes, if it has no time */
-  SafeguardDocument *document; /* a missing row's stored version, or a rejected row's remnant */
   const SafeguardNode *fields; /* for the usual checks */
   SafeguardEvent *event;       /* what the rules will read; NULL if none of the row counts */
   gboolean is_final;           /* @event needs no checks, wherever the row is put */
   GError *rejection;
-  gboolean has_remnant;       /* it was rejected, but a part of it counts */
-  gboolean has_unread_danger; /* it was rejected, and no remnant has its danger */
-  gboolean is_order_assumed;
+  SafeguardStandIn *stand_in; /* NULL unless it is rejected */
+
+  int other_shift;           /* its shift in its date's other order */
+  gboolean has_other_order;  /* it is sorted for that order */
+  gboolean is_order_assumed; /* the two orders give different work */
+  gboolean is_order_asked;   /* each has work that the other lacks */
+  gboolean has_danger_if_moved;
+
+  SafeguardLoss loss;
   gboolean is_changed; /* its source has changed what is stored */
 } SafeguardSyncRow;
 
@@ -36,11 +69,20 @@ typedef struct
   SafeguardMoment now;
   SafeguardFeedLog log;
   SafeguardFeedTimes times;
-  const char *recorded_by; /* or NULL */
-  GPtrArray *rows;         /* of SafeguardSyncRow; owned */
-  GPtrArray *ordered;      /* the same rows. Before the last step, only those that count */
-  GPtrArray *retracted;    /* of SafeguardLoggedRow */
+  SafeguardRowTypes types;           /* empty until the rows need ordering */
+  SafeguardVocabulary *danger_words; /* NULL until a row is rejected */
+  GHashTable *errors;                /* from a shape of row to its GError; see add_or_reject() */
+  const char *recorded_by;           /* or NULL */
+  GPtrArray *rows;                   /* of SafeguardSyncRow; owned */
+  GPtrArray *ordered;   /* the same rows. Before the last step, only those that count */
+  GPtrArray *retracted; /* of SafeguardLoggedRow */
 } SafeguardSync;
+
+#define SAFEGUARD_SYNC_FOREACH(row, rows)                                                          \
+  for (SafeguardSyncRow **row##_place = (SafeguardSyncRow **)(rows)->pdata, *row = NULL;           \
+       row##_place != NULL && row##_place < (SafeguardSyncRow **)(rows)->pdata + (rows)->len       \
+       && (row = *row##_place) != NULL;                                                            \
+       row##_place++)
 
 /* The mark of the row's current version, or NULL. */
 static inline const SafeguardFeedMark *
@@ -51,21 +93,97 @@ safeguard_sync_row_peek_mark (const SafeguardSyncRow *self)
              : NULL;
 }
 
-/* Sorts the rows, and adds them to an empty record. Each gets an event, a rejection or both. */
-void safeguard_sync_check (SafeguardSync *self);
-/* The events that @rows give in that order, or NULL if a row is rejected. (transfer full) */
-GPtrArray *safeguard_sync_try_order (const SafeguardSync *self, const GPtrArray *rows);
-/* Adds @row to @trial, and returns its event, which is borrowed from @trial. */
+/* --- safeguard-sync.c */
+
+void safeguard_sync_init (SafeguardSync *self, SafeguardAreaRecord *record);
+void safeguard_sync_clear (SafeguardSync *self);
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (SafeguardSync, safeguard_sync_clear)
+void safeguard_sync_row_free (gpointer row);
+
+/* --- safeguard-sync-checks.c */
+
+void safeguard_sync_read_rows (SafeguardSync *self);
+/* Makes @event, which may be NULL, count for @row with no checks, and gives the row its place.
+ * @mark has the source's `recorded` and `sequence`. */
+void safeguard_sync_row_set_event (SafeguardSyncRow *row,
+                                   const SafeguardSync *sync,
+                                   SafeguardEvent *event,
+                                   const SafeguardFeedMark *mark);
+/* Adds @row to @trial as a @type, and returns its event, which is borrowed from @trial. */
 SafeguardEvent *safeguard_sync_add_row (const SafeguardSync *self,
                                         SafeguardAreaRecord *trial,
                                         const SafeguardSyncRow *row,
+                                        const char *type,
                                         GError **error);
-/* Finds the part of each rejected row that must still count, by trying it on @trial. Returns
- * whether any has one. */
-gboolean safeguard_sync_find_remnants (SafeguardSync *self, SafeguardAreaRecord *trial);
+/* An empty record of the same kind. (transfer full) */
+SafeguardAreaRecord *safeguard_sync_make_trial (const SafeguardSync *self);
+/* Sorts those of @rows that can count, and adds them to an empty record. Each gets an event or a
+ * rejection, and those with events become `ordered`. */
+void safeguard_sync_admit (SafeguardSync *self, const GPtrArray *rows);
+/* The same for all the rows that are to count, from the start, with what counts of rejected ones.
+ */
+void safeguard_sync_check (SafeguardSync *self, const GPtrArray *rows);
+
+/* --- safeguard-sync-rejected.c */
+
+/* Gives a rejected row its stand-in, and an event if any of it counts. */
+void safeguard_sync_salvage (SafeguardSync *self, SafeguardSyncRow *row);
+/* Undoes that, and forgets the rejection. */
+void safeguard_sync_row_drop_stand_in (SafeguardSyncRow *self);
+/* Chooses between each rejected row and its earlier version. Returns whether any choice changed. */
+gboolean safeguard_sync_settle_disputes (SafeguardSync *self);
 /* Gives each rejected row that has no event a date, and puts it after the others. */
 void safeguard_sync_place_rejected (SafeguardSync *self);
-/* Where the source gives no order, takes the safer one. */
-void safeguard_sync_settle_ties (SafeguardSync *self);
+/* Sets what a rejected row reports that its event does not. */
+void safeguard_sync_row_mark_unread (const SafeguardSync *sync,
+                                     const SafeguardSyncRow *row,
+                                     SafeguardFeedMark *mark);
+
+/* --- safeguard-sync-work.c */
+
+typedef enum
+{
+  SAFEGUARD_WORK_ANY,        /* danger, a warning about the family, an open case or a task */
+  SAFEGUARD_WORK_PROTECTION, /* danger, that warning, a task for today or a deadline */
+} SafeguardWork;
+
+/* The answer for the events of @rows in that order, at the end of @day. (transfer full) (nullable)
+ */
+SafeguardResult *
+safeguard_sync_evaluate (const SafeguardSync *self, const GPtrArray *rows, SafeguardDayNumber day);
+/* The same after sorting a copy of @rows. */
+SafeguardResult *safeguard_sync_evaluate_sorted (const SafeguardSync *self,
+                                                 const GPtrArray *rows,
+                                                 SafeguardDayNumber day);
+/* Whether @from has @work that @to lacks. A NULL result has none. */
+gboolean safeguard_sync_loses (const SafeguardSync *self,
+                               SafeguardResult *from,
+                               SafeguardResult *to,
+                               SafeguardWork work);
+/* The item's id without its row, because either of two rows may have started it. (transfer full) */
+char *safeguard_sync_name_step (const SafeguardItemParts *item);
+/* @result may be NULL. */
+gboolean safeguard_sync_has_danger (SafeguardResult *result);
+/* From each id to its SafeguardSyncRow. (transfer container) */
+GHashTable *safeguard_sync_index_rows (const GPtrArray *rows);
+
+/* --- safeguard-sync-order.c */
+
+/* Where the source gives no order, takes the one that ends no work. */
+void safeguard_sync_settle_order (SafeguardSync *self);
+/* Sorts the row for its date's usual order or for the other. */
+void safeguard_sync_row_choose_order (SafeguardSyncRow *self, gboolean is_other);
+
+/* --- safeguard-sync-losses.c */
+
+/* Checks and orders the rows. The deleted ones are retracted, unless that would end protection. */
+void safeguard_sync_weigh_deletions (SafeguardSync *self);
+/* Sets the loss of each row that ended protection by being amended, or as history. */
+void safeguard_sync_find_losses (SafeguardSync *self);
+
+/* --- safeguard-sync-store.c */
+
+/* The next feed must not restore a field that was erased. */
+gboolean safeguard_sync_row_is_erased (const SafeguardSyncRow *self, const char *field);
 /* Appends whatever differs from the log. If it fails, it changes nothing. */
 gboolean safeguard_sync_store (SafeguardSync *self, GError **error);

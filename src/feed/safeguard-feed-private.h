@@ -19,8 +19,9 @@ typedef enum
 /* What happens to missing rows that `accept` does not list. */
 typedef enum
 {
-  SAFEGUARD_MISSING_USUAL,    /* they are retracted, unless there are too many */
-  SAFEGUARD_MISSING_EXPECTED, /* the same, however many there are */
+  SAFEGUARD_MISSING_USUAL, /* they are retracted, unless there are too many or they protect a child
+                            */
+  SAFEGUARD_MISSING_EXPECTED, /* the same, but there may be any number */
   SAFEGUARD_MISSING_KEPT,
   SAFEGUARD_MISSING_RETRACTED,
 } SafeguardMissingRows;
@@ -34,7 +35,7 @@ typedef struct
   GPtrArray *held; /* missing from the source, but kept until a person accepts that */
 
   /* A row from before `live-from` ended danger or a statutory task that would otherwise be open.
-   * Only the call that first applies the date says so. */
+   * Only the call that first stores it, or first applies the date, says so. */
   gboolean history_ended_protection;
   /* A row was amended or lost a column, and its earlier version would have left danger. */
   gboolean amendment_ended_danger;
@@ -54,3 +55,8 @@ SafeguardTable *safeguard_area_record_sync_node (SafeguardAreaRecord *self,
                                                  SafeguardMissingRows missing,
                                                  SafeguardSyncReport *report,
                                                  GError **error);
+
+/* Adds @events to a new record, as safeguard_area_import_record() does. An error does not report
+ * danger. */
+gboolean
+safeguard_feed_import (SafeguardAreaRecord *record, const SafeguardNode *events, GError **error);

@@ -64,38 +64,55 @@ has_not_held (const SafeguardRow *row)
 }
 
 static void
-read_given (SafeguardSyncRow *self)
+read_given (const SafeguardSync *sync, SafeguardSyncRow *self)
 {
   copy_values (self);
   safeguard_row_init (&self->row, self->nodes);
-  self->rejection = g_steal_pointer (&self->row.error);
+  safeguard_row_set_role (&self->row, &sync->types, self->row.type);
   /* The row may spell its date as a midnight. */
   if (self->row.at.day != 0 && !self->row.at.has_time)
     ((SafeguardNode *)safeguard_node_get (self->fields, "at"))->text = self->date
         = safeguard_day_number_to_iso (self->row.at.day);
-  if (self->rejection == NULL && has_not_held (&self->row)
+  if (self->row.error == NULL && has_not_held (&self->row)
       && self->row.keys[SAFEGUARD_ROW_RECORDED] == SAFEGUARD_NOT_GIVEN)
-    safeguard_field_error_with_remedy (&self->rejection, SAFEGUARD_ERROR_MISSING_KEY, "recorded",
+    safeguard_field_error_with_remedy (&self->row.error, SAFEGUARD_ERROR_MISSING_KEY, "recorded",
                                        "Give the date when the case was moved to this system.",
                                        "'not-held' needs the date of the migration");
 }
 
+void
+safeguard_sync_row_set_event (SafeguardSyncRow *row,
+                              const SafeguardSync *sync,
+                              SafeguardEvent *event,
+                              const SafeguardFeedMark *mark)
+{
+  SafeguardRow *place = &row->row;
+
+  safeguard_row_clear (place);
+  *place = (SafeguardRow){NULL};
+  g_set_object (&row->event, event);
+  row->is_final = event != NULL;
+  if (event != NULL)
+    {
+      safeguard_row_init_stored (place, event);
+      safeguard_row_set_role (place, &sync->types, safeguard_event_get_event_type (event));
+    }
+  place->id = row->id;
+  place->keys[SAFEGUARD_ROW_SEQUENCE] = mark->sequence;
+  place->keys[SAFEGUARD_ROW_RECORDED] = mark->recorded;
+}
+
 static void
-read_missing (SafeguardSyncRow *self)
+read_missing (const SafeguardSync *sync, SafeguardSyncRow *self)
 {
   SafeguardEvent *version = self->logged->version;
-  const SafeguardFeedMark *mark = safeguard_event_peek_feed_mark (version);
+  g_autoptr (SafeguardEvent) event
+      = safeguard_event_is_of_type (version, SAFEGUARD_EVENT_ROW_REJECTED)
+            ? NULL
+            : safeguard_logged_row_read (self->logged, version, &sync->times);
 
-  self->document = safeguard_document_copy_except (
-      "row", safeguard_event_peek_payload (version, NULL), (const char *const[]){NULL});
-  safeguard_row_init (&self->row, safeguard_document_get_root (self->document));
-  safeguard_row_set_type (&self->row, safeguard_event_get_event_type (version));
-  self->row.id = self->id;
+  safeguard_sync_row_set_event (self, sync, event, safeguard_event_peek_feed_mark (version));
   self->row.at = *safeguard_event_peek_moment (version);
-  self->row.keys[SAFEGUARD_ROW_TIME]
-      = self->row.at.has_time ? self->row.at.instant : SAFEGUARD_NOT_GIVEN;
-  self->row.keys[SAFEGUARD_ROW_SEQUENCE] = mark->sequence;
-  self->row.keys[SAFEGUARD_ROW_RECORDED] = mark->recorded;
 }
 
 static gboolean
@@ -120,35 +137,41 @@ is_lone_note (const SafeguardSync *self, const SafeguardRow *row)
 }
 
 static gboolean
+was_accepted (const SafeguardSyncRow *row)
+{
+  return row->is_unchanged && safeguard_sync_row_peek_mark (row)->rejected == NULL;
+}
+
+static gboolean
 keeps_stored_event (const SafeguardSync *self, const SafeguardSyncRow *row)
 {
-  if (row->given == NULL)
-    return !safeguard_event_is_of_type (row->logged->version, SAFEGUARD_EVENT_ROW_REJECTED);
-
-  return row->is_unchanged && row->rejection == NULL
-         && safeguard_sync_row_peek_mark (row)->rejected == NULL
+  return row->row.error == NULL && was_accepted (row)
          && (is_lone_note (self, &row->row) || names_erased_row (self, &row->row));
 }
 
 static void
-read_rows (SafeguardSync *self)
+find_migration (SafeguardSync *self, const SafeguardSyncRow *row)
 {
-  for (guint i = 0; i < self->rows->len; i++)
-    {
-      SafeguardSyncRow *row = self->rows->pdata[i];
+  if (row->given == NULL)
+    safeguard_feed_times_read_migration (&self->times, row->logged->version);
+  else if (row->row.error == NULL && has_not_held (&row->row))
+    safeguard_feed_times_add_migration (&self->times, row->row.keys[SAFEGUARD_ROW_RECORDED]);
+}
 
-      (row->given != NULL ? read_given : read_missing) (row);
-      if (row->rejection == NULL && has_not_held (&row->row))
-        safeguard_feed_times_add_migration (&self->times, row->row.keys[SAFEGUARD_ROW_RECORDED]);
-    }
-  for (guint i = 0; i < self->rows->len; i++)
+void
+safeguard_sync_read_rows (SafeguardSync *self)
+{
+  SAFEGUARD_SYNC_FOREACH (row, self->rows)
     {
-      SafeguardSyncRow *row = self->rows->pdata[i];
-
-      row->is_final = keeps_stored_event (self, row);
-      if (row->is_final)
-        row->event = safeguard_logged_row_read (row->logged, &self->times);
+      if (row->given != NULL)
+        read_given (self, row);
+      find_migration (self, row);
     }
+  SAFEGUARD_SYNC_FOREACH (row, self->rows)
+    if (row->given == NULL)
+      read_missing (self, row);
+    else if ((row->is_final = keeps_stored_event (self, row)))
+      row->event = safeguard_logged_row_read (row->logged, row->logged->version, &self->times);
 }
 
 /* --- adding them */
@@ -157,60 +180,91 @@ SafeguardEvent *
 safeguard_sync_add_row (const SafeguardSync *self,
                         SafeguardAreaRecord *trial,
                         const SafeguardSyncRow *row,
+                        const char *type,
                         GError **error)
 {
-  if (row->is_final)
-    {
-      safeguard_record_store (SAFEGUARD_RECORD (trial), row->event);
-      return row->event;
-    }
-
   g_autoptr (GDateTime) recorded = safeguard_feed_times_find_recorded (
       &self->times, row->row.at.day, row->row.keys[SAFEGUARD_ROW_RECORDED]);
-  SafeguardEventChange change
-      = {.type = row->has_remnant ? row->row.type : safeguard_node_say (row->nodes, "type"),
-         .fields = row->fields,
-         .now = self->now,
-         .recorded = recorded,
-         .is_imported = TRUE};
+  SafeguardEventChange change = {.type = type,
+                                 .fields = row->fields,
+                                 .now = self->now,
+                                 .recorded = recorded,
+                                 .is_imported = TRUE};
   SafeguardEvent *event = safeguard_area_record_change (trial, &change, error);
+  SafeguardRowFlags flags = row->row.keys[SAFEGUARD_ROW_RECORDED] != SAFEGUARD_NOT_GIVEN
+                                ? SAFEGUARD_ROW_FED | SAFEGUARD_ROW_HAS_RECORDED
+                                : SAFEGUARD_ROW_FED;
 
   if (event != NULL)
-    safeguard_event_set_row_flags (event,
-                                   safeguard_feed_times_find_flags (&self->times, row->row.at.day));
+    safeguard_event_set_row_origin (
+        event,
+        (SafeguardRowOrigin){flags, self->times.live_from,
+                             row->is_unchanged ? safeguard_logged_row_get_arrival (row->logged)
+                                               : self->now.day});
 
   return event;
 }
 
-static SafeguardAreaRecord *
-make_trial (const SafeguardSync *self)
+SafeguardAreaRecord *
+safeguard_sync_make_trial (const SafeguardSync *self)
 {
   return safeguard_area_record_new (self->record->area, self->record->kind, self->record->id);
 }
 
-GPtrArray *
-safeguard_sync_try_order (const SafeguardSync *self, const GPtrArray *rows)
+/* The type and the names of the columns that have values. (transfer full) */
+static char *
+name_shape (const SafeguardSyncRow *row)
 {
-  g_autoptr (SafeguardAreaRecord) trial = make_trial (self);
+  GString *shape = g_string_new (row->row.type);
 
-  for (guint i = 0; i < rows->len; i++)
-    if (safeguard_sync_add_row (self, trial, rows->pdata[i], NULL) == NULL)
+  SAFEGUARD_NODE_FOREACH (value, row->fields)
+    g_string_append (g_string_append_c (shape, '\n'), value->key);
+
+  return g_string_free (shape, FALSE);
+}
+
+/* The advice in an error takes far longer to make than the check. So a row keeps its first error,
+ * and rows of one shape share an error about an unknown type or column. */
+static SafeguardEvent *
+add_or_reject (SafeguardSync *self, SafeguardAreaRecord *trial, SafeguardSyncRow *row)
+{
+  const char *type = safeguard_node_say (row->nodes, "type");
+  g_autofree char *shape = g_hash_table_size (self->errors) > 0 ? name_shape (row) : NULL;
+  const GError *known = shape != NULL ? g_hash_table_lookup (self->errors, shape) : NULL;
+  /* No other row can make a fact known. */
+  SafeguardEvent *event = g_error_matches (known, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_FACT)
+                              ? NULL
+                              : safeguard_sync_add_row (self, trial, row, type, NULL);
+
+  if (event != NULL || row->rejection != NULL)
+    return event;
+  if (known != NULL)
+    {
+      row->rejection = g_error_copy (known);
       return NULL;
+    }
+  event = safeguard_sync_add_row (self, trial, row, type, &row->rejection);
+  if (g_error_matches (row->rejection, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_EVENT)
+      || g_error_matches (row->rejection, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_KEY)
+      || g_error_matches (row->rejection, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_FACT))
+    g_hash_table_insert (self->errors, name_shape (row), g_error_copy (row->rejection));
 
-  return g_ptr_array_ref (SAFEGUARD_RECORD (trial)->events);
+  return event;
 }
 
 static gboolean
-admit (SafeguardSync *self, SafeguardAreaRecord *trial, SafeguardSyncRow *row, GError **error)
+admit (SafeguardSync *self, SafeguardAreaRecord *trial, SafeguardSyncRow *row)
 {
-  SafeguardEvent *event = safeguard_sync_add_row (self, trial, row, error);
-
-  if (event == NULL)
-    return FALSE;
-  g_set_object (&row->event, event);
-  row->is_final |= is_lone_note (self, &row->row);
-  if (!row->has_remnant)
-    g_clear_error (&row->rejection);
+  if (row->is_final)
+    safeguard_record_store (SAFEGUARD_RECORD (trial), row->event);
+  else
+    {
+      g_set_object (&row->event, add_or_reject (self, trial, row));
+      if (row->event == NULL)
+        return FALSE;
+      g_clear_error (&row->rejection);
+      row->is_final = is_lone_note (self, &row->row);
+    }
   g_ptr_array_add (self->ordered, row);
 
   return TRUE;
@@ -223,66 +277,108 @@ retry (SafeguardSync *self, SafeguardAreaRecord *trial, GPtrArray *waiting)
   guint n_before = waiting->len, n = 0;
 
   for (guint i = 0; i < n_before; i++)
-    if (!admit (self, trial, waiting->pdata[i], NULL))
+    if (!admit (self, trial, waiting->pdata[i]))
       waiting->pdata[n++] = waiting->pdata[i];
   g_ptr_array_set_size (waiting, (int)n);
 
   return n < n_before;
 }
 
-/* Sorts @rows and adds them. A rejected row waits for the first later row that makes it acceptable.
- * Returns the record. (transfer full) */
-static SafeguardAreaRecord *
-admit_all (SafeguardSync *self, GPtrArray *rows)
+/* A rejected row waits for the first later row that makes it acceptable. */
+void
+safeguard_sync_admit (SafeguardSync *self, const GPtrArray *rows)
 {
-  SafeguardAreaRecord *trial = make_trial (self);
+  g_autoptr (SafeguardAreaRecord) trial = safeguard_sync_make_trial (self);
+  g_autoptr (GPtrArray) sorted = g_ptr_array_sized_new (rows->len);
   g_autoptr (GPtrArray) waiting = g_ptr_array_new ();
   gint64 n_retries = (gint64)RETRIES_PER_ROW * rows->len;
 
-  safeguard_rows_sort (rows, SAFEGUARD_TIES_BY_WORK);
+  SAFEGUARD_SYNC_FOREACH (row, rows)
+    if (row->is_final || (row->given != NULL && row->stand_in == NULL && row->row.error == NULL))
+      g_ptr_array_add (sorted, row);
+  safeguard_rows_sort (sorted, SAFEGUARD_TIES_BY_WORK);
   g_ptr_array_set_size (self->ordered, 0);
-  for (guint i = 0; i < rows->len; i++)
-    {
-      SafeguardSyncRow *row = rows->pdata[i];
-
-      if (!row->is_final)
-        g_clear_object (&row->event);
-      if (!row->has_remnant)
-        g_clear_error (&row->rejection);
-      if (!admit (self, trial, row, row->has_remnant ? NULL : &row->rejection))
-        g_ptr_array_add (waiting, row);
-      else
-        while ((n_retries -= waiting->len) >= 0 && retry (self, trial, waiting))
-          continue;
-    }
+  SAFEGUARD_SYNC_FOREACH (row, sorted)
+    if (!admit (self, trial, row))
+      g_ptr_array_add (waiting, row);
+    else
+      while ((n_retries -= waiting->len) >= 0 && retry (self, trial, waiting))
+        continue;
   for (guint i = 0; n_retries < 0 && i < RETRIES_PER_ROW && retry (self, trial, waiting); i++)
     continue;
+}
 
-  return trial;
+/* --- rejected rows */
+
+static void
+reset_row (SafeguardSyncRow *row)
+{
+  safeguard_sync_row_choose_order (row, FALSE);
+  row->other_shift = 0;
+  row->is_order_assumed = row->is_order_asked = row->has_danger_if_moved = FALSE;
+  safeguard_sync_row_drop_stand_in (row);
+  if (row->row.error != NULL)
+    row->rejection = g_error_copy (row->row.error);
+}
+
+/* Whether the row may have been rejected only because another was. */
+static gboolean
+may_depend_on_others (const SafeguardSyncRow *row)
+{
+  return row->row.error == NULL && (was_accepted (row) || row->row.names != NULL);
+}
+
+/* Gives a stand-in to each rejected row, or to those that do not depend on others. Returns whether
+ * any of them counts. */
+static gboolean
+salvage (SafeguardSync *self, const GPtrArray *rows, gboolean is_all)
+{
+  gboolean has_any = FALSE;
+
+  SAFEGUARD_SYNC_FOREACH (row, rows)
+    if (row->rejection != NULL && row->stand_in == NULL && (is_all || !may_depend_on_others (row)))
+      {
+        safeguard_sync_salvage (self, row);
+        has_any |= row->event != NULL;
+      }
+
+  return has_any;
+}
+
+/* Tries the rows that have no event again, now that some stand-ins count. */
+static void
+readmit (SafeguardSync *self, const GPtrArray *rows)
+{
+  SAFEGUARD_SYNC_FOREACH (row, rows)
+    if (row->stand_in != NULL && row->event == NULL && row->stand_in->earlier == NULL)
+      {
+        GError *rejection = g_steal_pointer (&row->rejection);
+
+        safeguard_sync_row_drop_stand_in (row);
+        row->rejection = rejection;
+      }
+  safeguard_sync_admit (self, rows);
+}
+
+static void
+admit_stand_ins (SafeguardSync *self, const GPtrArray *rows)
+{
+  /* Each round gives another row an event, and nearly always the first is enough. */
+  while (salvage (self, rows, TRUE))
+    safeguard_sync_admit (self, rows);
 }
 
 void
-safeguard_sync_check (SafeguardSync *self)
+safeguard_sync_check (SafeguardSync *self, const GPtrArray *rows)
 {
-  g_autoptr (GPtrArray) readable = g_ptr_array_sized_new (self->rows->len);
-  g_autoptr (GPtrArray) unreadable = g_ptr_array_new ();
-
-  read_rows (self);
-  for (guint i = 0; i < self->rows->len; i++)
-    {
-      SafeguardSyncRow *row = self->rows->pdata[i];
-
-      g_ptr_array_add (row->is_final || (row->given != NULL && row->rejection == NULL) ? readable
-                                                                                       : unreadable,
-                       row);
-    }
-
-  g_autoptr (SafeguardAreaRecord) trial = admit_all (self, readable);
-
-  if (self->ordered->len == self->rows->len || !safeguard_sync_find_remnants (self, trial))
+  SAFEGUARD_SYNC_FOREACH (row, rows)
+    reset_row (row);
+  safeguard_sync_admit (self, rows);
+  if (salvage (self, rows, FALSE))
+    readmit (self, rows);
+  admit_stand_ins (self, rows);
+  if (!safeguard_sync_settle_disputes (self))
     return;
-  for (guint i = 0; i < unreadable->len; i++)
-    if (((SafeguardSyncRow *)unreadable->pdata[i])->has_remnant)
-      g_ptr_array_add (readable, unreadable->pdata[i]);
-  g_object_unref (admit_all (self, readable));
+  safeguard_sync_admit (self, rows);
+  admit_stand_ins (self, rows);
 }

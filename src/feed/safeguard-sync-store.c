@@ -20,6 +20,7 @@ typedef struct
   GDateTime *arrival;
   gboolean keeps_readings;
   gboolean changes_count; /* it adds or retracts rows */
+  gboolean lacks_rules;   /* no entry says yet which rules ordered the rows */
   guint last_number;      /* in an id that was made */
 } Store;
 
@@ -36,9 +37,8 @@ typedef struct
 
 /* --- the content of a version */
 
-/* The next feed must not restore a field that was erased. */
-static gboolean
-is_erased (const SafeguardSyncRow *row, const char *field)
+gboolean
+safeguard_sync_row_is_erased (const SafeguardSyncRow *row, const char *field)
 {
   const GPtrArray *erasures = row->logged != NULL ? row->logged->erasures : NULL;
 
@@ -80,10 +80,11 @@ write_fields (gpointer version, SafeguardJson *json)
 
   safeguard_json_begin_object (json);
   SAFEGUARD_NODE_FOREACH (value, own)
-    if (is_erased (row, value->key))
+    if (safeguard_sync_row_is_erased (row, value->key))
       safeguard_erasure_write_placeholder (value, row->id, json);
     else if (kept == NULL || !is_reading (value->key))
-      safeguard_text_reading_write_member (value, is_erased (row, "reason"), json);
+      safeguard_text_reading_write_member (value, safeguard_sync_row_is_erased (row, "reason"),
+                                           json);
   SAFEGUARD_NODE_FOREACH (value, kept)
     if (is_reading (value->key))
       safeguard_field_write_member (value, json);
@@ -93,10 +94,11 @@ write_fields (gpointer version, SafeguardJson *json)
     {
       safeguard_json_add_text (json, SAFEGUARD_FIELD_CORRECTS, row->id);
       safeguard_json_add_text (json, SAFEGUARD_FIELD_REASON,
-                               !row->logged->is_current ? "Restored in the source"
-                               : row->is_unchanged || row->given == NULL
+                               !row->logged->is_current                   ? "Restored in the source"
+                               : !row->is_unchanged && row->given != NULL ? "Changed in the source"
+                               : self->store->sync->log.has_present_order
                                    ? "Checked again, because other rows changed"
-                                   : "Changed in the source");
+                                   : "Checked again by a newer version of libsafeguard");
     }
   safeguard_json_end_object (json);
 }
@@ -132,7 +134,7 @@ make_parts (Version *self)
       parts.when = *safeguard_event_peek_moment (row->event);
       parts.by = safeguard_event_get_by (row->event);
     }
-  if (parts.by != NULL && is_erased (row, "by"))
+  if (parts.by != NULL && safeguard_sync_row_is_erased (row, "by"))
     parts.by = SAFEGUARD_ERASED_TEXT;
   parts.read = make_fields (self);
 
@@ -142,15 +144,18 @@ make_parts (Version *self)
 static SafeguardFeedMark
 make_mark (const Store *store, const SafeguardSyncRow *row)
 {
-  SafeguardFeedMark mark = {.recorded = row->row.keys[SAFEGUARD_ROW_RECORDED],
-                            .sequence = row->row.keys[SAFEGUARD_ROW_SEQUENCE],
-                            .has_danger = row->rejection != NULL && row->has_unread_danger};
+  SafeguardFeedMark mark = {
+      .recorded = row->row.keys[SAFEGUARD_ROW_RECORDED],
+      .sequence = row->row.keys[SAFEGUARD_ROW_SEQUENCE],
+  };
 
   if (row->given == NULL)
     {
       mark = *safeguard_sync_row_peek_mark (row);
+      mark.order_rules = NULL;
+      mark.has_danger = mark.has_danger && mark.rejected != NULL;
       /* Once the count has changed, it no longer shows that too many rows were missing. */
-      mark.is_missing |= store->changes_count;
+      mark.is_missing |= store->changes_count && !row->is_deleted;
     }
   else if (row->logged == NULL || row->logged->erasures == NULL)
     mark.digest = row->digest;
@@ -162,7 +167,10 @@ make_mark (const Store *store, const SafeguardSyncRow *row)
       mark.field
           = issue != NULL ? safeguard_field_name_safely (safeguard_issue_get_path (issue)) : NULL;
     }
+  safeguard_sync_row_mark_unread (store->sync, row, &mark);
   mark.is_order_assumed = row->is_order_assumed;
+  mark.is_order_asked = row->is_order_asked;
+  mark.has_danger |= row->has_danger_if_moved;
 
   return mark;
 }
@@ -199,7 +207,8 @@ has_same_content (const Version *self, const SafeguardFeedMark *mark)
          && mark->recorded == self->mark.recorded && mark->sequence == self->mark.sequence
          && g_strcmp0 (mark->rejected, self->mark.rejected) == 0
          && g_strcmp0 (mark->field, self->mark.field) == 0
-         && mark->has_danger == self->mark.has_danger && has_same_fields (self, old);
+         && mark->is_earlier == self->mark.is_earlier
+         && g_strcmp0 (mark->unread, self->mark.unread) == 0 && has_same_fields (self, old);
 }
 
 static void
@@ -212,6 +221,8 @@ compare_with_log (Version *self, GHashTable *positions)
   if (!has_same_content (self, mark))
     self->row->is_changed = !self->row->is_unchanged || mark->rejected != NULL;
   else if (mark->is_order_assumed == self->mark.is_order_assumed
+           && mark->is_order_asked == self->mark.is_order_asked
+           && mark->has_danger == self->mark.has_danger
            && mark->is_missing == self->mark.is_missing)
     self->position = GPOINTER_TO_UINT (g_hash_table_lookup (positions, self->row->logged));
 }
@@ -248,7 +259,7 @@ keep_longest_run (Version *versions, guint n)
 
 /* Only a row's first version has the row's id, so @parts may have none. */
 static void
-append (Store *self, SafeguardEventParts parts, const SafeguardFeedMark *mark)
+append (Store *self, SafeguardEventParts parts, SafeguardFeedMark mark)
 {
   g_autofree char *id = NULL;
 
@@ -262,7 +273,10 @@ append (Store *self, SafeguardEventParts parts, const SafeguardFeedMark *mark)
 
   SafeguardEvent *entry = safeguard_event_make (&parts, NULL);
 
-  safeguard_event_set_feed_mark (entry, mark);
+  if (self->lacks_rules)
+    mark.order_rules = SAFEGUARD_ORDER_RULES;
+  self->lacks_rules = FALSE;
+  safeguard_event_set_feed_mark (entry, &mark);
   g_ptr_array_add (self->entries, entry);
 }
 
@@ -297,7 +311,7 @@ append_action (Store *self, const char *type, const char *corrects, const Safegu
                                 .when = safeguard_moment_from_instant (now - now % G_USEC_PER_SEC),
                                 .recorded = self->arrival,
                                 .read = fields},
-          mark);
+          *mark);
 }
 
 static void
@@ -325,8 +339,8 @@ append_versions (Store *self)
   keep_longest_run (versions, rows->len);
   for (guint i = 0; i < rows->len; i++)
     {
-      if (!versions[i].is_stored)
-        append (self, versions[i].parts, &versions[i].mark);
+      if (!versions[i].is_stored || (self->lacks_rules && i + 1 == rows->len))
+        append (self, versions[i].parts, versions[i].mark);
       safeguard_document_unref (versions[i].parts.read);
     }
 }
@@ -357,8 +371,13 @@ safeguard_sync_store (SafeguardSync *sync, GError **error)
   SafeguardRecord *record = SAFEGUARD_RECORD (sync->record);
   g_autoptr (GPtrArray) entries = g_ptr_array_new_with_free_func (g_object_unref);
   g_autoptr (GDateTime) arrival = safeguard_recorded_new (sync->now.instant);
-  Store self = {
-      sync, entries, arrival, has_same_start (sync), sync->retracted->len > 0, record->events->len};
+  Store self = {.sync = sync,
+                .entries = entries,
+                .arrival = arrival,
+                .keeps_readings = has_same_start (sync),
+                .changes_count = sync->retracted->len > 0,
+                .lacks_rules = !sync->log.has_present_order,
+                .last_number = record->events->len};
   SafeguardFeedMark mark = SAFEGUARD_FEED_MARK_EMPTY;
   guint max = safeguard_kind_get_max_stored (sync->record->kind, TRUE);
 

@@ -6,7 +6,7 @@
 
 #include "safeguard-feed-private.h"
 #include "safeguard-camel-case-private.h"
-#include "safeguard-encoding-private.h"
+#include "safeguard-document-rows-private.h"
 #include "safeguard-error-danger-private.h"
 #include "safeguard-event-draft-private.h"
 #include "safeguard-event-fields-private.h"
@@ -27,39 +27,58 @@ typedef struct
   GPtrArray *members; /* the stack of values that add_to_digest() is sorting */
 } Call;
 
-static void
-free_row (gpointer data)
+void
+safeguard_sync_row_free (gpointer row)
 {
-  SafeguardSyncRow *self = data;
+  SafeguardSyncRow *self = row;
 
+  safeguard_sync_row_drop_stand_in (self);
   safeguard_row_clear (&self->row);
-  g_clear_pointer (&self->document, safeguard_document_unref);
   g_clear_object (&self->event);
-  g_clear_error (&self->rejection);
   g_free (self->nodes);
   g_free (self->date);
   g_free (self);
 }
 
-static void
-init_call (Call *self, SafeguardAreaRecord *record)
+void
+safeguard_sync_init (SafeguardSync *self, SafeguardAreaRecord *record)
 {
   SafeguardMoment now = safeguard_area_get_now (record->area);
 
-  *self = (Call){.sync = {.record = record,
+  /* The order must not depend on the time of day when the rows arrive. */
+  *self = (SafeguardSync){.record = record,
                           .now = now,
-                          .rows = g_ptr_array_new_with_free_func (free_row),
+                          .times = {G_MININT64, safeguard_day_number_get_last_second (now.day)},
+                          .errors = g_hash_table_new_full (g_str_hash, g_str_equal, g_free,
+                                                           (GDestroyNotify)g_error_free),
+                          .rows = g_ptr_array_new_with_free_func (safeguard_sync_row_free),
                           .ordered = g_ptr_array_new (),
-                          .retracted = g_ptr_array_new ()},
-                 .accepted = g_hash_table_new (g_str_hash, g_str_equal),
+                          .retracted = g_ptr_array_new ()};
+}
+
+void
+safeguard_sync_clear (SafeguardSync *self)
+{
+  g_clear_pointer (&self->retracted, g_ptr_array_unref);
+  g_clear_pointer (&self->ordered, g_ptr_array_unref);
+  g_clear_pointer (&self->rows, g_ptr_array_unref);
+  g_clear_pointer (&self->danger_words, safeguard_vocabulary_unref);
+  g_clear_pointer (&self->errors, g_hash_table_unref);
+  safeguard_row_types_clear (&self->types);
+  safeguard_feed_log_clear (&self->log);
+}
+
+static void
+init_call (Call *self, SafeguardAreaRecord *record)
+{
+  *self = (Call){.accepted = g_hash_table_new (g_str_hash, g_str_equal),
                  .given = g_hash_table_new (g_str_hash, g_str_equal),
-                 .erased = g_ptr_array_new_with_free_func (free_row),
+                 .erased = g_ptr_array_new_with_free_func (safeguard_sync_row_free),
                  .checksum = g_checksum_new (G_CHECKSUM_SHA256),
                  .members = g_ptr_array_new ()};
+  safeguard_sync_init (&self->sync, record);
   safeguard_feed_log_init (&self->sync.log, SAFEGUARD_RECORD (record)->events);
-  /* The order must not depend on the time of day when the rows arrive. */
-  self->sync.times = (SafeguardFeedTimes){
-      G_MININT64, safeguard_day_number_get_last_second (now.day), self->sync.log.live_from};
+  self->sync.times.live_from = self->sync.log.live_from;
 }
 
 static void
@@ -70,10 +89,7 @@ clear_call (Call *self)
   g_ptr_array_unref (self->erased);
   g_hash_table_unref (self->given);
   g_hash_table_unref (self->accepted);
-  g_ptr_array_unref (self->sync.retracted);
-  g_ptr_array_unref (self->sync.ordered);
-  g_ptr_array_unref (self->sync.rows);
-  safeguard_feed_log_clear (&self->sync.log);
+  safeguard_sync_clear (&self->sync);
 }
 
 /* --- the options */
@@ -100,6 +116,11 @@ read_live_from (Call *self, const char *text, GError **error)
 
   if (!safeguard_row_read_time (LIVE_FROM, text, &date, error))
     return FALSE;
+  if (self->sync.log.live_from != 0 && date.day > self->sync.log.live_from)
+    return safeguard_field_error_with_remedy (
+        error, SAFEGUARD_ERROR_WRONG_VALUE, LIVE_FROM,
+        "Give the same date as for the first load, or leave it out.",
+        "the record has an earlier date, and a later one would treat live rows as old");
   self->sync.times.live_from = date.day;
 
   return date.day <= self->sync.now.day
@@ -287,12 +308,17 @@ find_missing_rows (Call *self)
   for (guint i = 0; i < missing->len; i++)
     {
       const SafeguardLoggedRow *logged = missing->pdata[i];
-      SafeguardSyncRow row = {.id = logged->id, .logged = logged};
+      const SafeguardFeedMark *mark = safeguard_event_peek_feed_mark (logged->version);
+      /* No evaluation would show what is lost with such a row. */
+      gboolean is_unread = mark->rejected != NULL && (mark->has_danger || mark->unread != NULL);
+      SafeguardSyncRow row = {.id = logged->id,
+                              .logged = logged,
+                              .is_deleted = !is_unread
+                                            && (self->missing == SAFEGUARD_MISSING_EXPECTED
+                                                || !(is_doubtful || mark->is_missing))};
 
       if (self->missing == SAFEGUARD_MISSING_RETRACTED
-          || g_hash_table_contains (self->accepted, row.id)
-          || self->missing == SAFEGUARD_MISSING_EXPECTED
-          || !(is_doubtful || safeguard_sync_row_peek_mark (&row)->is_missing))
+          || g_hash_table_contains (self->accepted, row.id))
         {
           g_ptr_array_add (sync->retracted, (gpointer)logged);
           continue;
@@ -311,11 +337,13 @@ has_news (const SafeguardSync *sync)
       const SafeguardSyncRow *row = sync->rows->pdata[i];
       const SafeguardFeedMark *mark = safeguard_sync_row_peek_mark (row);
 
-      if (row->given != NULL && (!row->is_unchanged || mark->rejected != NULL || mark->is_missing))
+      if (row->given == NULL ? row->is_deleted
+                             : !row->is_unchanged || mark->rejected != NULL || mark->is_missing)
         return TRUE;
     }
 
-  return sync->retracted->len > 0 || sync->times.live_from != sync->log.live_from;
+  return sync->retracted->len > 0 || sync->times.live_from != sync->log.live_from
+         || (sync->rows->len > 0 && !sync->log.has_present_order);
 }
 
 static void
@@ -343,8 +371,10 @@ apply (SafeguardSync *sync, GError **error)
         "the record was kept under local rules ('%.80s') that are not loaded", overlay);
   if ((policy = safeguard_area_get_policy (sync->record->area, sync->now.day, error)) == NULL)
     return FALSE;
-  safeguard_sync_check (sync);
-  safeguard_sync_settle_ties (sync);
+  safeguard_row_types_init (&sync->types, sync->record);
+  safeguard_sync_read_rows (sync);
+  safeguard_sync_weigh_deletions (sync);
+  safeguard_sync_find_losses (sync);
   safeguard_sync_place_rejected (sync);
 
   return safeguard_sync_store (sync, error);
@@ -373,6 +403,18 @@ put_rejection (SafeguardListing *table, const SafeguardSyncRow *row)
   safeguard_listing_put_text (table, problem);
 }
 
+static const char *
+name_reason (const SafeguardSyncRow *row)
+{
+  static const char *const losses[] = {[SAFEGUARD_LOSS_AS_HISTORY] = "history-ended-protection",
+                                       [SAFEGUARD_LOSS_OF_PROTECTION] = "protection-ended",
+                                       [SAFEGUARD_LOSS_OF_DANGER] = "danger-ended"};
+
+  return row->loss != SAFEGUARD_LOSS_NONE ? losses[row->loss]
+         : row->is_order_assumed          ? "order-assumed"
+                                          : NULL;
+}
+
 static void
 put_row (SafeguardListing *table, const SafeguardSyncRow *row)
 {
@@ -389,7 +431,7 @@ put_row (SafeguardListing *table, const SafeguardSyncRow *row)
               : !row->logged->is_current ? "restored"
               : row->is_changed          ? "changed"
                                          : "left",
-              row->is_order_assumed ? "order-assumed" : NULL);
+              name_reason (row));
   safeguard_listing_put_text (table, NULL);
 }
 
@@ -444,6 +486,9 @@ make_report (const SafeguardSync *sync)
     {
       const SafeguardSyncRow *row = sync->ordered->pdata[i];
 
+      report.history_ended_protection |= row->loss == SAFEGUARD_LOSS_AS_HISTORY;
+      report.amendment_ended_protection |= row->loss >= SAFEGUARD_LOSS_OF_PROTECTION;
+      report.amendment_ended_danger |= row->loss == SAFEGUARD_LOSS_OF_DANGER;
       if (row->rejection != NULL || row->given == NULL)
         g_ptr_array_add (row->given != NULL ? report.rejected : report.held, g_strdup (row->id));
     }
@@ -530,22 +575,26 @@ safeguard_area_record_sync_node (SafeguardAreaRecord *self,
  *   is consumed
  * @error: return location for an error
  *
- * Makes the record equal to the rows of another system. The same rows give the same answer,
- * whatever was sent before. Only what differs is stored, so a repeat keeps the revision.
+ * Makes the record equal to the rows of another system. Rows that are accepted give the same
+ * answer, whatever order they arrive in. Only what differs is stored, so a repeat keeps the
+ * revision.
  *
  * A row is an event as for [method@Area.import_record], with its own `id`. It can also have
  * `recorded`, the time when the source first stored it, and a whole number `sequence`. An empty
- * value is ignored. Where the rows do not give the order within a date, the safer order is taken.
+ * value is ignored. Where the rows do not give the order within a date, a guess may add work, but
+ * never ends any.
  *
  * The table has the columns of [method@AreaRecord.update_from] and `problem`, with one row for each
  * id. The outcome is `added`, `changed`, `restored`, `retracted`, `left`, `rejected` or
  * `to-decide`. A rejected row does not stop the others, and it gets a task. If there are no rows,
- * or over half are missing, the missing rows stay as `to-decide` until the list `accept` has their
- * ids.
+ * or over half are missing, or losing them would end danger, urgent work or a deadline, the missing
+ * rows stay as `to-decide` until the list `accept` has their ids. An amendment that ends any of
+ * those has `why` as `danger-ended` or `protection-ended`.
  *
- * The record stores the date `live-from`. Rows before it are old, so a first load does not reopen
- * cases that were closed long ago. After a sync, the only other change that the record allows is
- * [method@AreaRecord.erase].
+ * The record stores the date `live-from`, which cannot move later. Rows before it are old, so a
+ * first load does not reopen cases that were closed long ago. If such a row ends danger or a
+ * statutory task, its `why` is `history-ended-protection`. After a sync, the only other change that
+ * the record allows is [method@AreaRecord.erase].
  *
  * Errors: %SAFEGUARD_ERROR_OTHER_SOURCE if the record has typed entries;
  * %SAFEGUARD_ERROR_MISSING_KEY if a row has no id; %SAFEGUARD_ERROR_DUPLICATE_ID if different rows
@@ -570,9 +619,7 @@ safeguard_area_record_sync (SafeguardAreaRecord *self,
   g_autoptr (GVariant) owned = fields != NULL ? g_variant_ref_sink (fields) : NULL;
   g_autoptr (SafeguardDocument) options = safeguard_fields_read_variant (owned, error);
   g_autoptr (SafeguardDocument) rows
-      = options != NULL && safeguard_encoding_check ("rows", rows_json, strlen (rows_json), error)
-            ? safeguard_document_read_record ("rows", rows_json, strlen (rows_json), error)
-            : NULL;
+      = options != NULL ? safeguard_document_read_rows (rows_json, error) : NULL;
   SafeguardTable *table
       = rows != NULL ? safeguard_area_record_sync_node (self, safeguard_document_get_root (rows),
                                                         safeguard_document_get_root (options),

@@ -97,7 +97,7 @@ make_origin (const SafeguardAreaRecord *record, SafeguardEvent *event)
 {
   /* A row's id is enough, and it must not matter when the row arrived. */
   gboolean is_row = safeguard_event_peek_feed_mark (event) != NULL
-                    || (safeguard_event_get_row_flags (event) & SAFEGUARD_ROW_FED);
+                    || (safeguard_event_get_row_origin (event).flags & SAFEGUARD_ROW_FED);
   g_autofree char *stamp = g_strdup_printf ("%s %" G_GINT64_FORMAT, record->kind->name,
                                             is_row ? 0 : safeguard_event_peek_recorded (event));
   g_autofree char *digest = g_compute_checksum_for_string (G_CHECKSUM_SHA256, stamp, -1);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-document-private.h"
 
+#include "safeguard-document-rows-private.h"
 #include "safeguard-document-yaml-private.h"
 #include "safeguard-encoding-private.h"
 
@@ -154,15 +155,66 @@ safeguard_document_make_request (SafeguardDocument *document)
   return make_record (document);
 }
 
+/* Puts U+FFFD in place of each NUL, half of a surrogate pair, or byte that is not UTF-8. */
+static SafeguardDocument *
+read_with_replacements (const char *name, const char *json)
+{
+  /* The first two choices pass over an escaped backslash and a whole pair. */
+  g_autoptr (GRegex) escapes = g_regex_new (
+      "(?:\\\\\\\\|\\\\u(?i:d[89ab]..)\\\\u(?i:d[c-f]..))(*SKIP)(*FAIL)|\\\\u(?i:0000|d[89a-f][0-9a-f]{2})",
+      G_REGEX_RAW, 0, NULL);
+  g_autofree char *valid = g_utf8_make_valid (json, -1);
+  g_autofree char *text = g_regex_replace_literal (escapes, valid, -1, 0, "\\ufffd", 0, NULL);
+
+  return text != NULL && !g_str_equal (text, json) && check_size (name, strlen (text), NULL)
+             ? read_decoded (name, text, strlen (text), NULL)
+             : NULL;
+}
+
+SafeguardDocument *
+safeguard_document_read_rows (const char *json, GError **error)
+{
+  g_autoptr (GError) failure = NULL;
+  SafeguardDocument *rows = safeguard_encoding_check ("rows", json, strlen (json), &failure)
+                                ? safeguard_document_read_record ("rows", json, strlen (json), &failure)
+                                : NULL;
+
+  if (rows == NULL && (rows = read_with_replacements ("rows", json)) == NULL)
+    g_propagate_error (error, g_steal_pointer (&failure));
+
+  return rows;
+}
+
+static gboolean
+is_sync_request (SafeguardDocument *request)
+{
+  const char *verb = safeguard_node_say (safeguard_document_get_root (request), "verb");
+
+  return g_strcmp0 (verb, "record-sync") == 0;
+}
+
 SafeguardDocument *
 safeguard_document_read_request (const char *text, GError **error)
 {
   gsize length = strlen (text);
+  g_autoptr (GError) failure = NULL;
 
-  return check_size ("request", length, error)
-                 && safeguard_encoding_check ("request", text, length, error)
-             ? safeguard_document_make_request (read_decoded ("request", text, length, error))
-             : NULL;
+  if (!check_size ("request", length, error))
+    return NULL;
+
+  g_autoptr (SafeguardDocument) request = safeguard_encoding_check ("request", text, length, &failure)
+                                              ? read_decoded ("request", text, length, &failure)
+                                              : NULL;
+
+  /* One bad character must not stop a feed's other rows, night after night. */
+  if (request == NULL
+      && ((request = read_with_replacements ("request", text)) == NULL || !is_sync_request (request)))
+    {
+      g_propagate_error (error, g_steal_pointer (&failure));
+      return NULL;
+    }
+
+  return safeguard_document_make_request (g_steal_pointer (&request));
 }
 
 SafeguardDocument *

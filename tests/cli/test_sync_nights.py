@@ -161,7 +161,9 @@ class Limits(NightTest):
         respelt = [row.replace(',0-', ',new-') for row in make_rows(1, '421')]
         report = self.hold(make_file(respelt + others))
         self.assertIn('ids-changed', report['why'])
-        self.assertEqual(self.sync(None, '--accept', report['accept'])['retracted'], 10)
+        # The old record has work for a child, so it also needs its own `--accept`.
+        self.assertEqual(self.sync(None, '--accept', report['accept'], status=1)['retracted'], 0)
+        self.assertEqual(self.sync(None, '--accept', '004210')['retracted'], 10)
         self.assertEqual((self.read_rows('004210'), len(self.read_rows('4210'))), ({}, 10))
         self.assertEqual(self.sync(None)['omitted'], [])
 
@@ -231,9 +233,12 @@ class HeldNight(NightTest):
         code = self.hold(make_file(most))['accept']
         self.assertIn(f'--accept {code}', ' '.join(self.run_command(*self.make_command())[1].split()))
         self.assertIn('wrong-accept', self.hold(make_file(self.short), '--accept', code)['why'])
-        for retracted in 16, 0:
-            self.assertEqual(self.sync(make_file(most), '--accept', code)['retracted'], retracted)
+        for retracted in 7, 0:
+            report = self.sync(make_file(most), '--accept', code, status=1)
+            self.assertEqual((report['retracted'], {(one['record'], one['outcome']) for one in report['problems']}),
+                             (retracted, {('c0', 'to-decide')}))
         self.assertFalse(self.is_out_of_date())
+        self.assertEqual(self.sync(None, '--accept', 'c0')['retracted'], 9)
         self.assertEqual(self.sync(None)['held'], [])
 
     def test_releasing_a_cut_night_retracts_nothing(self):

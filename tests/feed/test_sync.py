@@ -176,9 +176,9 @@ class Order(unittest.TestCase):
         self.assertEqual(work(record), work(ordered))
         self.assertNotIn('order-assumed', [one.code for one in ordered.evaluate().findings])
 
-    def test_too_many_ties_keep_the_usual_order_and_say_so(self):
+    def test_rows_that_say_the_same_raise_no_doubt(self):
         visits = [row(f'v{number}', 'child-seen', '06-02') for number in range(1001)]
-        self.assertEqual({why for _, why in outcomes(AREA.create('concern').sync(visits)).values()}, {'order-assumed'})
+        self.assertEqual({why for _, why in outcomes(AREA.create('concern').sync(visits)).values()}, {None})
         payments = [row(f'p{number}', 'spent', '06-02', heading='training', pounds=number + 1)
                     for number in range(1001)]
         self.assertEqual(set(outcomes(AREA.create('fund').sync(payments)).values()), {('added', None)})
@@ -284,7 +284,7 @@ class BadInput(unittest.TestCase):
         record.sync(visits)
         self.assertEqual(outcomes(record.sync(visits)), dict.fromkeys('abcx', ('to-decide', 'missing')))
         self.assertEqual(outcomes(record.sync([*START, DANGER, *visits])), {})
-        self.assertEqual(outcomes(record.sync([*START, *visits])), {'x': ('retracted', None)})
+        self.assertEqual(outcomes(record.sync([*START, DANGER, *visits[1:]])), {'v11': ('retracted', None)})
 
     def test_an_error_changes_nothing_and_reports_danger(self):
         record = fed(START)
@@ -295,12 +295,10 @@ class BadInput(unittest.TestCase):
         self.assertEqual(code(record.sync, START, colour='red'), ('unknown-key', False))
         self.assertEqual(record.revision, 3)
 
-    def test_text_that_cannot_be_sent_hides_no_danger(self):
-        for text, expected in ('a\0b', 'contains-nul'), ('half of \ud83d', 'malformed-text'):
-            note = row('n', 'note', '06-02', text=text)
-            self.assertEqual(code(fed(START).sync, [*START, note]), (expected, False))
-            self.assertEqual(code(fed(START).sync, [*START, note, DANGER]), (expected, True))
-            self.assertEqual(code(fed([*START, DANGER]).sync, [*START, note]), (expected, True))
+    def test_text_that_cannot_be_stored_hides_no_danger(self):
+        for text in 'a\0b', 'half of \ud83d':
+            self.assertTrue(fed([*START, row('n', 'note', '06-02', text=text), DANGER]).evaluate().summary.danger)
+            self.assertEqual(code(fed(START).sync, [{'text': text}, DANGER]), ('missing-key', True))
 
 
 class OneSource(unittest.TestCase):

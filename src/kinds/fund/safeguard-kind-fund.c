@@ -231,6 +231,7 @@ const SafeguardKind safeguard_kind_fund = {
     .name = "fund",
     .max_events = SAFEGUARD_FUND_MAX_EVENTS,
     .planned_type = "due",
+    .ignores_order_in_day = TRUE,
     .add_types = add_types,
     .describe = describe,
     .complete = complete,

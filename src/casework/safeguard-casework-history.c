@@ -1,0 +1,129 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Decides which work a closure from before a feed's `live-from` turns into history. */
+#include "safeguard-casework-private.h"
+
+#include "safeguard-feed-mark-private.h"
+
+/* Work that began within this many days of `live-from` is never history. */
+static constexpr guint DAYS_STILL_LIVE = 28;
+/* Nor is grave work within this many, or an episode that is taken up again within this many. */
+static constexpr guint DAYS_STILL_GRAVE = 92;
+
+static SafeguardRowOrigin
+get_origin (const SafeguardCaseEntry *entry)
+{
+  return entry->event != NULL ? safeguard_event_get_row_origin (entry->event)
+                              : (SafeguardRowOrigin){0};
+}
+
+static gboolean
+is_near_go_live (const SafeguardCaseEntry *entry, guint days)
+{
+  SafeguardDayNumber live_from = get_origin (entry).live_from;
+
+  return live_from != 0 && entry->at.day + days >= live_from;
+}
+
+void
+safeguard_casework_say_origin (SafeguardCasework *self)
+{
+  if (!(get_origin (self->entry).flags & SAFEGUARD_ROW_FED))
+    return;
+  safeguard_casework_say_name (self, NULL, "fed-row");
+  if (is_near_go_live (self->entry, DAYS_STILL_LIVE))
+    safeguard_casework_say_name (self, NULL, "near-go-live");
+}
+
+static SafeguardDayNumber
+get_recorded_day (const SafeguardCaseEntry *entry)
+{
+  return safeguard_moment_from_instant (safeguard_event_peek_recorded (entry->event)).day;
+}
+
+/* A recent closure that was recorded after go-live is live, unless the work was recorded with it.
+ */
+static gboolean
+is_old_enough (const SafeguardCaseEntry *entry, const SafeguardCaseEntry *closure)
+{
+  if (entry->event == NULL)
+    return TRUE;
+
+  SafeguardDayNumber closed = get_recorded_day (closure);
+
+  return !is_near_go_live (entry, DAYS_STILL_LIVE)
+         && (closed == get_recorded_day (entry) || closed <= get_origin (closure).live_from
+             || !is_near_go_live (closure, DAYS_STILL_GRAVE));
+}
+
+/* Without `recorded`, only its arrival shows that a report with an old date may be new. */
+static gboolean
+arrived_after (const SafeguardCaseEntry *report, const SafeguardCaseEntry *closure)
+{
+  SafeguardRowOrigin origin = get_origin (report);
+
+  return !(origin.flags & SAFEGUARD_ROW_HAS_RECORDED)
+         && origin.arrival > get_origin (closure).arrival;
+}
+
+static gboolean
+settles (const SafeguardCaseEntry *closure, const SafeguardCaseReport *report)
+{
+  const SafeguardCaseEntry *entry = report->entry;
+  gboolean is_grave = report->meaning.severity >= SAFEGUARD_SEVERITY_SUSPECTED_HARM
+                      || (report->meaning.flags & SAFEGUARD_REPORT_EMERGENCY);
+
+  return report->closed_by != NULL && entry->event != NULL && is_old_enough (entry, closure)
+         && get_recorded_day (entry) <= get_recorded_day (closure)
+         && !(is_near_go_live (closure, DAYS_STILL_GRAVE)
+              && safeguard_case_entry_leaves_out (closure, report))
+         && !(is_grave
+              && (is_near_go_live (entry, DAYS_STILL_GRAVE) || arrived_after (entry, closure)));
+}
+
+/* Many systems close one form to open the next. Long ago, only a new referral shows that. */
+static gboolean
+goes_on (const SafeguardCasework *self, const SafeguardCaseEntry *closure)
+{
+  const SafeguardNode *resuming = safeguard_node_get (self->rules->defaults, "resume-episodes");
+  const SafeguardNode *receiving = safeguard_node_get (self->rules->defaults, "receive-reports");
+
+  for (guint i = closure->position + 1; i < self->entries->len; i++)
+    {
+      const SafeguardCaseEntry *next = self->entries->pdata[i];
+
+      if (next->at.day > closure->at.day + DAYS_STILL_GRAVE)
+        break;
+      if (next->rule != NULL && safeguard_node_list_has (resuming, next->rule->rule.id)
+          && (is_near_go_live (next, DAYS_STILL_GRAVE)
+              || safeguard_node_list_has (receiving, next->rule->rule.id)))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+gboolean
+safeguard_casework_settle_old_reports (SafeguardCasework *self, const SafeguardCaseEntry *entry)
+{
+  if (entry != self->closure || entry->at.day >= get_origin (entry).live_from
+      || safeguard_casework_find_stage (self) != NULL || goes_on (self, entry))
+    return FALSE;
+  for (guint i = 0; i < self->reports->len; i++)
+    {
+      SafeguardCaseReport *report = self->reports->pdata[i];
+
+      report->is_settled = report->is_settled || settles (entry, report);
+    }
+
+  return TRUE;
+}
+
+gboolean
+safeguard_casework_is_history (const SafeguardCasework *self, const SafeguardCaseTask *task)
+{
+  return self->old_closure != NULL && is_old_enough (task->entry, self->old_closure)
+         && (task->report == NULL || task->report->is_settled)
+         && !(is_near_go_live (task->entry, DAYS_STILL_GRAVE)
+              && safeguard_casework_holds_for (
+                  self, self->rules->terms[SAFEGUARD_TERM_OUTLASTS_HISTORY], task));
+}

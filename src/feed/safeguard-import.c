@@ -1,0 +1,148 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Makes a typed record from another system's events, unless their order gives the wrong work. */
+#include "safeguard-feed-private.h"
+
+#include <string.h>
+
+#include "safeguard-area-transfer-private.h"
+#include "safeguard-encoding-private.h"
+#include "safeguard-error-danger-private.h"
+#include "safeguard-feed-internal.h"
+
+/* How often the date goes forwards and backwards from one event to the next. */
+typedef struct
+{
+  guint n_forwards, n_backwards;
+} Steps;
+
+static Steps
+count_steps (const GPtrArray *events)
+{
+  Steps steps = {0};
+
+  for (guint i = 1; i < events->len; i++)
+    {
+      const SafeguardMoment *before = safeguard_event_peek_moment (events->pdata[i - 1]);
+      const SafeguardMoment *after = safeguard_event_peek_moment (events->pdata[i]);
+      int order = safeguard_moment_compare (before, after);
+
+      steps.n_forwards += order < 0 ? 1 : 0;
+      steps.n_backwards += order > 0 ? 1 : 0;
+    }
+
+  return steps;
+}
+
+static gboolean
+are_all_recorded (const SafeguardNode *events)
+{
+  SAFEGUARD_NODE_FOREACH (event, events)
+    if (safeguard_node_get (event, "recorded") == NULL)
+      return FALSE;
+
+  return TRUE;
+}
+
+/* @record has @events, in their order. */
+static void
+add_rows (SafeguardSync *sync, const SafeguardNode *events)
+{
+  const GPtrArray *stored = SAFEGUARD_RECORD (sync->record)->events;
+
+  SAFEGUARD_NODE_FOREACH (given, events)
+    {
+      SafeguardEvent *event = stored->pdata[sync->rows->len];
+      SafeguardSyncRow *row = g_new0 (SafeguardSyncRow, 1);
+      SafeguardFeedMark mark = SAFEGUARD_FEED_MARK_EMPTY;
+
+      if (safeguard_node_get (given, "recorded") != NULL)
+        mark.recorded = safeguard_event_peek_recorded (event);
+      row->id = safeguard_event_get_id (event);
+      safeguard_sync_row_set_event (row, sync, event, &mark);
+      g_ptr_array_add (sync->rows, row);
+    }
+}
+
+/* A list that only has some late entries may be in the order of entry. It may then have more work
+ * than a feed would, as a typed record does. */
+static gboolean
+has_right_work (SafeguardAreaRecord *record, const SafeguardNode *events, gboolean is_newest_first)
+{
+  g_auto (SafeguardSync) sync = {NULL};
+
+  safeguard_sync_init (&sync, record);
+  safeguard_row_types_init (&sync.types, record);
+  add_rows (&sync, events);
+  safeguard_sync_admit (&sync, sync.rows);
+  safeguard_sync_settle_order (&sync);
+
+  g_autoptr (SafeguardResult) listed = safeguard_sync_evaluate (&sync, sync.rows, sync.now.day);
+  g_autoptr (SafeguardResult) fed = safeguard_sync_evaluate (&sync, sync.ordered, sync.now.day);
+
+  return !safeguard_sync_loses (&sync, fed, listed, SAFEGUARD_WORK_PROTECTION)
+         && !(is_newest_first
+              && (safeguard_sync_loses (&sync, fed, listed, SAFEGUARD_WORK_ANY)
+                  || safeguard_sync_loses (&sync, listed, fed, SAFEGUARD_WORK_ANY)));
+}
+
+gboolean
+safeguard_feed_import (SafeguardAreaRecord *record, const SafeguardNode *events, GError **error)
+{
+  if (!safeguard_area_record_add_all (record, events, error))
+    return FALSE;
+
+  Steps steps = count_steps (SAFEGUARD_RECORD (record)->events);
+
+  return steps.n_backwards == 0 || record->kind->ignores_order_in_day || are_all_recorded (events)
+         || has_right_work (record, events, steps.n_backwards > steps.n_forwards)
+         || safeguard_field_error_with_remedy (
+             error, SAFEGUARD_ERROR_WRONG_VALUE, "events",
+             "List the events oldest first, or give each one 'recorded', the time when it was "
+             "first "
+             "entered.",
+             "the events are not in date order, and that changes what is due");
+}
+
+/**
+ * safeguard_area_import_record:
+ * @self: an area
+ * @kind: the kind of record, as for [method@Area.create]
+ * @events: a JSON array of events, oldest first. Each has `type`, `at` and its other fields
+ * @id: (nullable): your reference for the record, or %NULL for a random one
+ * @error: return location for an error
+ *
+ * Creates a record from another system's events. An event can have `recorded`, the time when it was
+ * first entered. If every event has it, the list can be in any order, and is sorted as for
+ * [method@AreaRecord.sync]. Otherwise a list that is not oldest first is rejected if it would lose
+ * work that a feed keeps, or if it is newest first and that changes the work. If the history before
+ * a stage is missing, include the event `imported`.
+ *
+ * Errors: %SAFEGUARD_ERROR_MISSING_KEY if an event has no date; %SAFEGUARD_ERROR_WRONG_VALUE for
+ * the order; those of [method@Area.create] and [method@AreaRecord.add]. The error gives the
+ * position of the event.
+ *
+ * Returns: (transfer full): the record
+ *
+ * Since: 1.4
+ */
+SafeguardAreaRecord *
+safeguard_area_import_record (
+    SafeguardArea *self, const char *kind, const char *events, const char *id, GError **error)
+{
+  g_return_val_if_fail (SAFEGUARD_IS_AREA (self) && safeguard_area_peek_catalogue (self) != NULL,
+                        NULL);
+  g_return_val_if_fail (kind != NULL && events != NULL, NULL);
+  g_return_val_if_fail (error == NULL || *error == NULL, NULL);
+
+  g_autoptr (SafeguardAreaRecord) record = safeguard_area_create (self, kind, id, error);
+  g_autoptr (SafeguardDocument) read
+      = record != NULL && safeguard_encoding_check ("record", events, strlen (events), error)
+            ? safeguard_document_read_record ("record", events, strlen (events), error)
+            : NULL;
+
+  if (read != NULL && safeguard_feed_import (record, safeguard_document_get_root (read), error))
+    return g_steal_pointer (&record);
+  safeguard_error_add_record_danger (error, self, events);
+
+  return NULL;
+}

@@ -1,0 +1,209 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Makes sure that a deletion, an amendment or an old closure ends no protection in silence. */
+#include "safeguard-feed-internal.h"
+
+/* --- deletions */
+
+static void
+settle (SafeguardSync *self, const GPtrArray *rows)
+{
+  safeguard_sync_check (self, rows);
+  safeguard_sync_settle_order (self);
+}
+
+void
+safeguard_sync_weigh_deletions (SafeguardSync *self)
+{
+  g_autoptr (GPtrArray) rest = g_ptr_array_sized_new (self->rows->len);
+
+  SAFEGUARD_SYNC_FOREACH (row, self->rows)
+    if (!row->is_deleted)
+      g_ptr_array_add (rest, row);
+  settle (self, self->rows);
+  if (rest->len == self->rows->len)
+    return;
+
+  g_autoptr (SafeguardResult) with = safeguard_sync_evaluate (self, self->ordered, self->now.day);
+
+  settle (self, rest);
+
+  g_autoptr (SafeguardResult) without
+      = safeguard_sync_evaluate (self, self->ordered, self->now.day);
+
+  if (safeguard_sync_loses (self, with, without, SAFEGUARD_WORK_PROTECTION))
+    {
+      settle (self, self->rows);
+      return;
+    }
+
+  gsize n = 0;
+  g_autofree SafeguardSyncRow **all = (SafeguardSyncRow **)g_ptr_array_steal (self->rows, &n);
+
+  for (gsize i = 0; i < n; i++)
+    if (all[i]->is_deleted)
+      {
+        g_ptr_array_add (self->retracted, (gpointer)all[i]->logged);
+        safeguard_sync_row_free (all[i]);
+      }
+    else
+      g_ptr_array_add (self->rows, all[i]);
+}
+
+/* --- amendments */
+
+static gboolean
+is_amended (const SafeguardSyncRow *row)
+{
+  return row->given != NULL && !row->is_unchanged && safeguard_sync_row_peek_mark (row) != NULL;
+}
+
+/* The answer if no row had been amended. (transfer full) (nullable) */
+static SafeguardResult *
+evaluate_unamended (const SafeguardSync *self)
+{
+  g_autoptr (GPtrArray) rows = g_ptr_array_sized_new (self->rows->len);
+  g_autoptr (GPtrArray) copies = g_ptr_array_new_with_free_func (safeguard_sync_row_free);
+
+  SAFEGUARD_SYNC_FOREACH (row, self->rows)
+    if (!is_amended (row))
+      g_ptr_array_add (rows, row);
+    else if (!safeguard_event_is_of_type (row->logged->version, SAFEGUARD_EVENT_ROW_REJECTED))
+      {
+        SafeguardSyncRow *copy = g_new (SafeguardSyncRow, 1);
+        g_autoptr (SafeguardEvent) event
+            = safeguard_logged_row_read (row->logged, row->logged->version, &self->times);
+
+        *copy = (SafeguardSyncRow){.id = row->id, .other_shift = row->other_shift};
+        safeguard_sync_row_set_event (copy, self, event, safeguard_sync_row_peek_mark (row));
+        safeguard_sync_row_choose_order (copy, row->has_other_order);
+        g_ptr_array_add (rows, copy);
+        g_ptr_array_add (copies, copy);
+      }
+
+  return safeguard_sync_evaluate_sorted (self, rows, self->now.day);
+}
+
+/* Whether the row was rejected with danger that no event had, and no longer is. */
+static gboolean
+drops_unread_danger (const SafeguardSync *self, const SafeguardSyncRow *row)
+{
+  const SafeguardFeedMark *old = safeguard_sync_row_peek_mark (row);
+  SafeguardFeedMark mark = SAFEGUARD_FEED_MARK_EMPTY;
+
+  safeguard_sync_row_mark_unread (self, row, &mark);
+
+  return old->rejected != NULL && old->has_danger && !mark.has_danger;
+}
+
+static void
+find_amendments (SafeguardSync *self)
+{
+  g_autoptr (GPtrArray) amended = g_ptr_array_new ();
+  gboolean had_danger = FALSE;
+
+  SAFEGUARD_SYNC_FOREACH (row, self->rows)
+    if (is_amended (row))
+      {
+        g_ptr_array_add (amended, row);
+        had_danger |= drops_unread_danger (self, row);
+      }
+  if (amended->len == 0)
+    return;
+
+  g_autoptr (SafeguardResult) before = evaluate_unamended (self);
+  g_autoptr (SafeguardResult) after = safeguard_sync_evaluate (self, self->ordered, self->now.day);
+  SafeguardLoss loss
+      = (had_danger || safeguard_sync_has_danger (before)) && !safeguard_sync_has_danger (after)
+            ? SAFEGUARD_LOSS_OF_DANGER
+        : safeguard_sync_loses (self, before, after, SAFEGUARD_WORK_PROTECTION)
+            ? SAFEGUARD_LOSS_OF_PROTECTION
+            : SAFEGUARD_LOSS_NONE;
+
+  SAFEGUARD_SYNC_FOREACH (row, amended)
+    row->loss = MAX (row->loss, loss);
+}
+
+/* --- history */
+
+static void
+set_live_from (const SafeguardSync *self, SafeguardDayNumber live_from)
+{
+  SAFEGUARD_SYNC_FOREACH (row, self->ordered)
+    {
+      SafeguardRowOrigin origin = safeguard_event_get_row_origin (row->event);
+
+      origin.live_from = live_from;
+      safeguard_event_set_row_origin (row->event, origin);
+    }
+}
+
+/* From the id of each task that an old row ended undone, to that row. (transfer container) */
+static GHashTable *
+list_ended_tasks (const SafeguardSync *self, SafeguardResult *result)
+{
+  const GPtrArray *items = safeguard_result_peek_plan (result)->items;
+  g_autoptr (GHashTable) by_id = safeguard_sync_index_rows (self->ordered);
+  GHashTable *ended = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
+      SafeguardSyncRow *row = item->ended_by != NULL && item->state != SAFEGUARD_ITEM_STATE_DONE
+                                  ? g_hash_table_lookup (by_id, item->ended_by)
+                                  : NULL;
+
+      if (row != NULL && safeguard_event_is_before_live (row->event))
+        g_hash_table_insert (ended, (gpointer)item->id, row);
+    }
+
+  return ended;
+}
+
+/* Finds the rows that end danger or a statutory task only because they are before `live-from`. */
+static void
+find_history (SafeguardSync *self)
+{
+  g_autoptr (SafeguardResult) result = safeguard_sync_evaluate (self, self->ordered, self->now.day);
+  g_autoptr (GHashTable) ended = result != NULL ? list_ended_tasks (self, result) : NULL;
+
+  if (ended == NULL || g_hash_table_size (ended) == 0)
+    return;
+  set_live_from (self, 0);
+
+  g_autoptr (SafeguardResult) live = safeguard_sync_evaluate (self, self->ordered, self->now.day);
+  const GPtrArray *items = live != NULL ? safeguard_result_peek_plan (live)->items : NULL;
+
+  for (guint i = 0; items != NULL && i < items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
+      SafeguardSyncRow *row = g_hash_table_lookup (ended, item->id);
+
+      if (row != NULL && safeguard_item_parts_is_open (item)
+          && (item->basis <= SAFEGUARD_BASIS_GUIDANCE
+              || item->action == SAFEGUARD_ACTION_EMERGENCY))
+        row->loss = MAX (row->loss, SAFEGUARD_LOSS_AS_HISTORY);
+    }
+  set_live_from (self, self->times.live_from);
+}
+
+/* Whether the call brings history that has not been reported before. */
+static gboolean
+has_new_history (const SafeguardSync *self)
+{
+  gboolean is_first = self->times.live_from != self->log.live_from || !self->log.has_present_order;
+
+  SAFEGUARD_SYNC_FOREACH (row, self->ordered)
+    if (safeguard_event_is_before_live (row->event)
+        && (is_first || (row->row.role == SAFEGUARD_ROLE_CLOSURE && row->logged == NULL)))
+      return TRUE;
+
+  return FALSE;
+}
+
+void
+safeguard_sync_find_losses (SafeguardSync *self)
+{
+  find_amendments (self);
+  if (self->record->kind->is_about_child && has_new_history (self))
+    find_history (self);
+}

@@ -1,0 +1,190 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""A missing, rejected or amended row ends no protection in silence. No event has the column `ref`."""
+import re
+import unittest
+
+from feeding import OK, PLAN, TOLD, Feed, abuse, accepted, area, child, list_open, rows
+
+DISCUSSION = 'strategy-discussion'
+PROTECTED = (f'{accepted(90, "abuse")} ; 88 strategy-discussion enquiry ; 80 section-47-enquiry-completed conference ; '
+             '75 initial-conference-held ; 75 child-protection-plan-began ; 20 became-looked-after')
+
+
+def list_dates(feed):
+    return {(item.id, item.due) for item in list_open(feed.record) if item.due}
+
+
+class Missing(unittest.TestCase):
+    def test_a_row_stays_until_accepted_if_losing_it_would_end_protection(self):
+        for row in ('1 facts immediate-danger', '1 facts sexual-abuse', '1 contact-received', '5 became-looked-after',
+                    '1 fact immediate-danger=yes', '1 facts child-died ref=7'):
+            with self.subTest(row):
+                feed = Feed(PLAN, row)
+                before = feed.work, feed.record.revision
+                for _ in range(2):
+                    self.assertEqual(feed.send(PLAN).having('to-decide'), {'r9'})
+                    self.assertEqual((feed.work, feed.record.revision), before)
+                self.assertEqual(feed.send(PLAN, accept=['r9']).work, Feed(PLAN).work)
+
+    def test_or_would_delay_a_deadline(self):
+        later = child(9), '3 referral-received id=b'
+        self.assertEqual(Feed(*later, '9 referral-received id=a').send(*later).having('to-decide'), {'a'})
+
+    def test_a_deleted_visit_or_review_is_retracted_so_that_it_is_due_again(self):
+        for row in '5 looked-after-review-held', '15 looked-after-child-visited', '3 unheard-of':
+            feed = Feed(PROTECTED, f'{row} id=x').send(PROTECTED)
+            self.assertEqual((feed.having('retracted'), list_dates(feed)), ({'x'}, list_dates(Feed(PROTECTED))))
+
+
+class Amended(unittest.TestCase):
+    def test_a_dropped_column_that_ends_danger_is_named_once(self):
+        for type in 'facts', 'fact':
+            feed = Feed(PLAN, f'1 {type} neglect immediate-danger').send(PLAN, '1 facts neglect')
+            self.assertEqual((feed.danger, feed.table['r9']), (False, ('changed', 'danger-ended')))
+            self.assertEqual(feed.send(PLAN, '1 facts neglect ; 0 child-seen').having('danger-ended'), set())
+
+    def test_so_is_one_that_ends_other_protection(self):
+        feed = Feed(PLAN, '1 facts sexual-abuse').send(PLAN, '1 facts sexual-abuse=no')
+        self.assertEqual(feed.having('protection-ended'), {'r9'})
+
+    def test_but_not_if_a_new_row_ended_it(self):
+        feed = Feed(PLAN, '2 facts immediate-danger')
+        feed.send(PLAN, '2T10:00 facts immediate-danger ; 1 immediate-danger-ended')
+        self.assertEqual((feed.danger, feed.table['r9']), (False, ('changed', None)))
+
+
+class Rejected(unittest.TestCase):
+    def test_a_new_column_loses_no_date(self):
+        feed = Feed(PROTECTED)
+        before, revision = list_dates(feed), feed.record.revision
+        for ago in range(2):
+            feed.send([{**row, 'loaded': str(ago)} for row in rows(PROTECTED)])
+            self.assertEqual((list_dates(feed), len(feed.having('rejected'))), (before, 10))
+            self.assertEqual(feed.record.revision, revision + 10)
+        self.assertNotIn('correct-row', feed.send(PROTECTED).work)
+
+    def test_a_row_that_names_a_rejected_row_is_not_rejected_with_it(self):
+        meeting = '1 strategy-discussion covers=r9 enquiry=no'
+        feed = Feed(PLAN, '2 facts abuse', meeting).send(PLAN, '2 facts abuse ref=7', meeting)
+        self.assertEqual(feed.having('rejected'), {'r9'})
+
+    def test_its_harm_counts(self):
+        for row, tasks in (('facts significant-harm ref=7', {DISCUSSION}),
+                           ('facts nobody-to-care ref=7', {'find-carer'}),
+                           ('facts sexual-abuse=suspected', {DISCUSSION}), ('child-seen sexual-abuse', {DISCUSSION}),
+                           ('facts abuze', {'decide-on-harm'}), ('facts abuse=perhaps', {'decide-on-harm'}),
+                           ('went-missing ref=7', {'report-missing'}),
+                           ('went-missing sexual-abuse', {'report-missing', DISCUSSION}),
+                           (f'note text={TOLD} ref=7', {'check-note'}), (f'case-note details={TOLD}', {'check-note'}),
+                           (f'facts disabled details={TOLD}', {'decide-on-harm'})):
+            with self.subTest(row):
+                feed = Feed(PLAN, f'0 {row}')
+                self.assertEqual((feed.having('rejected'), tasks - feed.pressing), ({'r9'}, set()))
+
+    def test_a_no_or_routine_text_raises_no_alarm(self):
+        for row in 'facts neglect=f abuse=0 ref=7', 'child-seen details="Seen at home, and doing well."':
+            self.assertEqual(Feed(PLAN, f'0 {row}').work, Feed(PLAN).work | {'correct-row'})
+
+    def test_no_fact_or_type_in_it_ends_protection(self):
+        history = rows(PROTECTED, '1 went-missing ; 1 facts immediate-danger non-accidental-injury')
+        feed = Feed(history)
+        before = {item.id.partition('@')[0] for item in list_open(feed.record)
+                  if item.urgency in ('now', 'today') or (item.due and not item.suggested)}
+        facts = [name for name, field in feed.record.describe('facts')['properties'].items()
+                 if ['yes'] in [choice.get('enum') for choice in field.get('oneOf', [])]]
+        types = list(feed.record.list_event_types())
+        self.assertGreater(min(len(facts), len(types)), 50)
+        for row in [f'facts {fact}' for fact in facts] + types:
+            with self.subTest(row):
+                after = list_open(Feed([*history, *rows(f'0 {row} ref=7 id=x')]).record)
+                self.assertEqual(before - {item.id.partition('@')[0] for item in after}, set())
+
+    def test_a_death_is_todays_question_in_a_concern_and_counts_in_an_incident(self):
+        for row in 'facts child-died', 'child-death-known':
+            self.assertEqual(Feed(PLAN, f'0 {row} ref=7').pressing, {'read-row'})
+        incident = Feed('1 authority-aware ; 1 facts child-died ref=7', kind='incident')
+        self.assertIn('immediate-action-done/joint-response', [item.id for item in list_open(incident.record)])
+
+    def test_an_undated_return_ends_nothing_and_an_undated_report_counts_from_today(self):
+        given = rows(PLAN, '2 went-missing ; 1 strategy-discussion')
+        feed = Feed([*given, {'id': 'x', 'type': 'child-found-or-returned'}, {'id': 'y', 'type': 'sexual-abuse'}])
+        self.assertLessEqual({'report-missing', DISCUSSION}, feed.work)
+
+    def test_undated_rows_are_stored_once(self):
+        given = [*rows(accepted(30)), {'id': 'x', 'type': 'child-seen'}, {'id': 'y', 'type': 'facts', 'abuse': 'yes'}]
+        feed = Feed(given, ago=9)
+        revision = feed.record.revision
+        for ago in range(8, -1, -1):
+            given += rows(f'{ago} child-seen id=v{ago}')
+            feed.send(given, ago=ago)
+        self.assertEqual(feed.record.revision, revision + 9)
+
+    def test_a_bad_character_stops_no_other_row(self):
+        for bad in '\0', '\ud83d', '\ude00':
+            feed = Feed([*rows(abuse(3)), {**rows('1 note id=n')[0], 'text': f'Phoned \\u0000 \U0001f600{bad}'},
+                         {**rows('1 child-seen id=v')[0], 'alone': f'no{bad}t'}])
+            self.assertEqual((feed.having('rejected'), DISCUSSION in feed.work), ({'v'}, True))
+            self.assertEqual(feed.record.current_events[-1]['text'], 'Phoned \\u0000 \U0001f600\ufffd')
+
+
+class RejectedAmendments(unittest.TestCase):
+    def amend(self, start, old, new):
+        feed = Feed(start, f'{old} id=x', ago=1).send(start, f'{new} id=x')
+        self.assertEqual(feed.having('rejected'), {'x'})
+        work, revision = feed.work, feed.record.revision
+        self.assertEqual((feed.send(start, f'{new} id=x').work, feed.record.revision), (work, revision))
+        return feed
+
+    def test_a_withdrawn_ending_stops_counting(self):
+        self.assertIn('report-missing', self.amend(
+            f'{PLAN} ; 2 went-missing', '1 child-found-or-returned', '1 went-missing ref=7').work)
+        self.assertTrue(self.amend(f'{PLAN} ; 2 facts immediate-danger', '1 immediate-danger-ended',
+                                   '1 goes-on').danger)
+        enquiry = f'{PLAN} ; 9 facts abuse ; 9 strategy-discussion enquiry ; 8 child-seen alone'
+        self.assertIn('section-47-enquiry', self.amend(
+            enquiry, *(f'2 section-47-enquiry-completed {OK} conference={answer}' for answer in ('no', 'ICPC'))).work)
+
+    def test_an_ending_with_only_a_stray_column_stays(self):
+        self.assertFalse(self.amend(f'{PLAN} ; 2 facts immediate-danger', '1 immediate-danger-ended',
+                                    '1 immediate-danger-ended ref=7').danger)
+
+    def test_a_report_is_not_withdrawn(self):
+        self.assertIn(DISCUSSION, self.amend(PLAN, '1 facts sexual-abuse', '1 facts sexual-abuse=no ref=7').work)
+
+    def test_new_harm_joins_the_old(self):
+        self.assertLessEqual({'report-missing', DISCUSSION},
+                             self.amend(PLAN, '1 facts goes-missing', '1 facts sexual-abuse ref=7').work)
+        self.assertIn('check-note', self.amend(PLAN, '1 note text="Visit booked."', f'1 note text={TOLD} ref=7').work)
+
+    def test_a_row_that_began_care_stays_and_its_new_harm_is_read_today(self):
+        feed = self.amend(PLAN, '5 became-looked-after', '5 became-looked-after sexual-abuse')
+        self.assertEqual({'looked-after-first-review', 'read-row'} - feed.work, set())
+
+    def test_so_is_its_new_danger(self):
+        self.assertTrue(self.amend(PLAN, '5 became-looked-after', '5 became-looked-after immediate-danger').danger)
+
+
+class Figures(unittest.TestCase):
+    def test_a_total_and_its_documents_are_marked(self):
+        good = '90 received from=police pounds=13800 ; 60 spent heading=training pounds=500'
+        for last, is_marked in ('30 spent heading=training pounds=lots', True), ('', False):
+            record = Feed(good, last, kind='fund').record
+            result = record.evaluate()
+            self.assertEqual(any('rejected' in notice for notice in result.summary.notices), is_marked)
+            self.assertTrue(result.documents)
+            for document in result.documents:
+                page = record.document(document.name, 'html', document.to).decode()
+                self.assertEqual(bool(re.search('row from the source was rejected', page)), is_marked, document.name)
+
+
+class Size(unittest.TestCase):
+    def test_a_thousand_rejected_rows_each_get_a_task(self):
+        visits = rows(*(f'{number // 3} child-seen id=v{number}' for number in range(1000)))
+        record = area().create('concern')
+        record.sync(visits)
+        record.sync([{**visit, 'type': 'child-sene'} for visit in visits])
+        self.assertEqual(sum(item.id.startswith('correct-row') for item in list_open(record)), 1000)
+
+
+if __name__ == '__main__':
+    unittest.main()

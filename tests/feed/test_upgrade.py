@@ -1,0 +1,54 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Records that version 1.15 fed open whole, and their next sync gives them the present rules."""
+import json
+import pathlib
+import unittest
+
+from feeding import PLAN, Feed, accepted, area
+
+LINES = pathlib.Path(__file__).with_name('fed-by-1.15.jsonl').read_text().splitlines()
+STORED = {one['name']: one for one in map(json.loads, LINES)}
+
+
+def open_stored(name):
+    feed = Feed()
+    feed.record = area().load(STORED[name]['record'])
+    return feed
+
+
+def upgrade(name):
+    return open_stored(name).send(STORED[name]['rows'])
+
+
+class Upgrade(unittest.TestCase):
+    def test_each_opens_whole(self):
+        for name, one in STORED.items():
+            self.assertEqual(json.loads(open_stored(name).record.to_json()), one['record'])
+
+    def test_the_first_sync_only_appends_and_the_second_stores_nothing(self):
+        for name, one in STORED.items():
+            with self.subTest(name):
+                feed, old = upgrade(name), one['record']['events']
+                events = json.loads(feed.record.to_json())['events']
+                self.assertGreater(len(events), len(old))
+                self.assertEqual(events[:len(old)], old)
+                self.assertEqual(feed.send(one['rows']).record.revision, len(events))
+
+    def test_it_restores_the_work_that_an_order_or_a_column_lost(self):
+        for name in 'contact closed on its date', 'new column':
+            self.assertIn('assessment', upgrade(name).work - open_stored(name).work)
+        self.assertEqual(upgrade('new column').work, Feed(accepted(20)).work | {'correct-row'})
+
+    def test_it_drops_the_harm_that_a_no_was_taken_for(self):
+        self.assertIn('decide-on-harm', open_stored('database no').work)
+        self.assertEqual(upgrade('database no').work, Feed(PLAN).work | {'correct-row'})
+
+    def test_it_names_what_history_ends(self):
+        self.assertEqual(upgrade('old closure').having('history-ended-protection'), {'r4'})
+
+    def test_missing_rows_stay(self):
+        self.assertEqual(len(upgrade('deleted and missing').having('to-decide')), 7)
+
+
+if __name__ == '__main__':
+    unittest.main()
