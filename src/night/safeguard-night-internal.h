@@ -171,10 +171,11 @@ gboolean safeguard_night_is_repeat (const SafeguardNight *self);
 
 /* --- safeguard-night-write.c */
 
-/* (transfer full) */
+/* The path of the feed's state, with @prefix before its name. (transfer full) */
 char *safeguard_night_make_state_path (const SafeguardNight *self, const char *prefix);
-/* Marks the folder's lists as out of date, because of @failure. */
-gboolean safeguard_night_write_failure (SafeguardNight *self, const char *failure, GError **error);
+/* Marks the folder's lists as out of date because of @failure, unless that is NULL. */
+gboolean
+safeguard_night_write_state (const SafeguardNight *self, const char *failure, GError **error);
 /* Writes the changed records, and then the state. It fails only before it has changed a record. */
 gboolean safeguard_night_write (SafeguardNight *self, GError **error);
 /* The checksum of a record's file. (transfer full) */
@@ -189,7 +190,7 @@ void safeguard_night_add_problem (SafeguardNight *self,
                                   const char *outcome,
                                   const char *why,
                                   const char *problem);
-/* Reports that @record, which may be NULL, cannot be stored. */
+/* Reports that @record cannot be stored. If it is NULL, the folder's state cannot. */
 void safeguard_night_add_failure (SafeguardNight *self,
                                   SafeguardPlannedRecord *record,
                                   const GError *error);

@@ -596,6 +596,21 @@ check_answer (SafeguardNight *self,
       count_open (self, id->text);
 }
 
+static const char *
+explain_rejection (const SafeguardNight *self,
+                   const SafeguardPlannedRecord *planned,
+                   SafeguardTable *table,
+                   guint row)
+{
+  const SafeguardSourceRecord *given = g_hash_table_lookup (self->source.by_id, planned->id);
+  const char *problem = given != NULL && given->problems != NULL
+                            ? g_hash_table_lookup (given->problems,
+                                                   get_cell (table, row, SAFEGUARD_SYNC_COLUMN_ROW))
+                            : NULL;
+
+  return problem != NULL ? problem : get_cell (table, row, SAFEGUARD_SYNC_COLUMN_PROBLEM);
+}
+
 /* Returns the ids of the rows that are new or amended. (transfer container) */
 static GHashTable *
 report_rows (SafeguardNight *self, SafeguardPlannedRecord *planned, SafeguardTable *table)
@@ -616,7 +631,7 @@ report_rows (SafeguardNight *self, SafeguardPlannedRecord *planned, SafeguardTab
         g_hash_table_add (news, (gpointer)row);
       if (has_outcome (table, i, "rejected"))
         safeguard_night_add_problem (self, planned->id, row, "rejected", why,
-                                     get_cell (table, i, SAFEGUARD_SYNC_COLUMN_PROBLEM));
+                                     explain_rejection (self, planned, table, i));
     }
 
   return news;

@@ -13,6 +13,7 @@ typedef struct
   GString *rows; /* a JSON list without its closing bracket */
   guint n_rows;
   gboolean has_ambiguous_date; /* such as 09/02/2026 */
+  GHashTable *problems;        /* from a row's id to why the reader had it rejected; or NULL */
 } SafeguardSourceRecord;
 
 /* The next night is held if a table has gone, has lost a column or has shrunk. */
@@ -66,6 +67,8 @@ typedef struct
 /* @row is a JSON object. The record is borrowed from @self. */
 SafeguardSourceRecord *
 safeguard_source_add_row (SafeguardSource *self, const char *record, const char *row);
+/* Takes @problem, which the report gives in place of the row's own. */
+void safeguard_source_record_explain (SafeguardSourceRecord *self, const char *row, char *problem);
 /* The table is borrowed from @self. */
 SafeguardSourceTable *safeguard_source_add_table (SafeguardSource *self, const char *name);
 /* @reasons are SafeguardHoldReasons. */

@@ -24,11 +24,10 @@ safeguard_night_make_state_path (const SafeguardNight *self, const char *prefix)
   return g_build_filename (self->options->folder, SAFEGUARD_NIGHT_STATE_FOLDER, name, NULL);
 }
 
+/* Lists what tonight's rows have and the folder lacks. */
 static void
-list_unstored (SafeguardNight *self)
+add_unstored (const SafeguardNight *self, SafeguardNightState *state)
 {
-  SafeguardNightState *state = &self->last;
-
   for (guint i = 0; i < self->source.strays->len; i++)
     {
       const SafeguardStrayLine *line = &g_array_index (self->source.strays, SafeguardStrayLine, i);
@@ -49,55 +48,59 @@ list_unstored (SafeguardNight *self)
     }
 }
 
-static gboolean
-write_state (SafeguardNight *self, const char *failure, GError **error)
+/* Urgent news that an earlier night could not store stays listed until a night is accepted. */
+static void
+add_earlier_news (const GArray *earlier, SafeguardNightState *state)
+{
+  g_autoptr (GHashTable) listed = g_hash_table_new (g_str_hash, g_str_equal);
+
+  for (guint i = 0; i < state->unstored->len; i++)
+    {
+      SafeguardUnstoredRows *rows = &g_array_index (state->unstored, SafeguardUnstoredRows, i);
+
+      g_hash_table_insert (listed, rows->record, GUINT_TO_POINTER (i + 1));
+    }
+  for (guint i = 0; i < earlier->len; i++)
+    {
+      const SafeguardUnstoredRows *old = &g_array_index (earlier, SafeguardUnstoredRows, i);
+      guint place = GPOINTER_TO_UINT (g_hash_table_lookup (listed, old->record));
+
+      if (place != 0)
+        {
+          SafeguardUnstoredRows *rows
+              = &g_array_index (state->unstored, SafeguardUnstoredRows, place - 1);
+
+          rows->has_danger |= old->has_danger;
+          if (rows->task == NULL)
+            rows->task = g_strdup (old->task);
+        }
+      else if (old->has_danger || old->task != NULL)
+        safeguard_night_state_add_unstored (state, old->record, old->task, old->has_danger);
+    }
+}
+
+gboolean
+safeguard_night_write_state (const SafeguardNight *self, const char *failure, GError **error)
 {
   g_autofree char *path = safeguard_night_make_state_path (self, "");
+  g_auto (SafeguardNightState) state = {NULL};
 
-  g_free (self->last.failure);
-  self->last.failure = g_strdup (failure);
-  list_unstored (self);
+  safeguard_night_state_read (&state, "");
+  state.failure = g_strdup (failure);
+  state.as_at = self->last.as_at;
+  state.stale_from = self->last.stale_from;
+  if (self->last.measurements != NULL)
+    state.measurements = safeguard_document_ref (self->last.measurements);
+  add_unstored (self, &state);
+  if (failure != NULL)
+    add_earlier_news (self->last.unstored, &state);
 
-  char *text = safeguard_night_state_to_json (&self->last);
+  char *text = safeguard_night_state_to_json (&state);
   g_autoptr (GBytes) content = g_bytes_new_take (text, strlen (text));
 
   return safeguard_output_write (
       &(SafeguardOutput){.path = path, .content = content, .is_private = TRUE, .force = TRUE},
       error);
-}
-
-/* Danger that an earlier night could not store stays listed until a night is accepted. */
-static void
-keep_earlier_danger (SafeguardNight *self)
-{
-  GArray *unstored = self->last.unstored;
-
-  for (guint i = unstored->len; i-- > 0;)
-    {
-      const SafeguardUnstoredRows *rows = &g_array_index (unstored, SafeguardUnstoredRows, i);
-      const SafeguardPlannedRecord *record = g_hash_table_lookup (self->by_id, rows->record);
-      gboolean is_listed_again
-          = record != NULL
-            && (record->in_danger || (!rows->has_danger && record->urgent_task != NULL));
-
-      for (guint j = 0; record == NULL && j < self->source.strays->len; j++)
-        {
-          const SafeguardStrayLine *line
-              = &g_array_index (self->source.strays, SafeguardStrayLine, j);
-
-          is_listed_again |= line->has_danger && g_str_equal (line->place, rows->record);
-        }
-      if (is_listed_again || (!rows->has_danger && rows->task == NULL))
-        g_array_remove_index (unstored, i);
-    }
-}
-
-gboolean
-safeguard_night_write_failure (SafeguardNight *self, const char *failure, GError **error)
-{
-  keep_earlier_danger (self);
-
-  return write_state (self, failure, error);
 }
 
 /* The day after the first whole working day with no new export. Only a child's case changes often
@@ -131,9 +134,8 @@ write_accepted (SafeguardNight *self, GError **error)
     }
   g_clear_pointer (&state->measurements, safeguard_document_unref);
   state->measurements = safeguard_night_measure (self);
-  g_array_set_size (state->unstored, 0);
 
-  return write_state (self, NULL, error);
+  return safeguard_night_write_state (self, NULL, error);
 }
 
 /* --- the records */
@@ -188,7 +190,7 @@ safeguard_night_write (SafeguardNight *self, GError **error)
 {
   g_autoptr (GError) failure = NULL;
 
-  if (!safeguard_night_write_failure (self, UNFINISHED, error))
+  if (!safeguard_night_write_state (self, UNFINISHED, error))
     return FALSE;
   for (guint i = 0; i < self->records->len; i++)
     {

@@ -82,7 +82,8 @@ read_state (SafeguardNight *self)
 
 /* --- a night that fails */
 
-/* Finds the danger in rows that have not been planned. */
+/* Finds any danger in rows that cannot be planned. It may have ended long ago, so only the error
+ * reports it. */
 static void
 search_rows (SafeguardNight *self)
 {
@@ -93,7 +94,6 @@ search_rows (SafeguardNight *self)
 
       record->in_danger = safeguard_record_text_has_danger (
           self->options->area, text, strlen (text) > SAFEGUARD_DOCUMENT_MAX_BYTES);
-      record->has_failed = record->in_danger;
     }
 }
 
@@ -117,7 +117,7 @@ mark_out_of_date (SafeguardNight *self, SafeguardHeldFile **lock, const char *re
 
   if (self->options->is_dry_run || !safeguard_night_is_folder_fed (self))
     return;
-  if (!take_lock (self, lock, &error) || !safeguard_night_write_failure (self, reason, &error))
+  if (!take_lock (self, lock, &error) || !safeguard_night_write_state (self, reason, &error))
     safeguard_night_add_failure (self, NULL, error);
 }
 
@@ -150,9 +150,20 @@ read_source (SafeguardNight *self, SafeguardHeldFile **lock, GError **error)
   gboolean is_read = read (self->options, &self->source, error);
 
   safeguard_night_find_records (self);
-  if (is_read && safeguard_night_check_options (self, error))
+
+  gboolean can_plan = safeguard_night_check_options (self, is_read ? error : NULL);
+
+  if (is_read && can_plan)
     return TRUE;
-  search_rows (self);
+  if (can_plan)
+    {
+      /* The rows that were read may still have urgent news. */
+      safeguard_hold_reasons_add (self->source.faults, "unread", "the export could not be read");
+      safeguard_night_plan (self);
+      safeguard_night_find_stored_danger (self);
+    }
+  else
+    search_rows (self);
   mark_out_of_date (self, lock,
                     is_read ? "the last sync was given a wrong option"
                             : "the last sync could not read its export");

@@ -398,9 +398,10 @@ is_index (const Reader *self, guint column)
          && self->cell->str[strspn (self->cell->str, DIGITS)] == '\0';
 }
 
-/* The row as a JSON object. (transfer full) */
+/* The row as a JSON object. @bad_column gets the first, from 1, whose cell cannot be used.
+ * (transfer full) */
 static char *
-write_row (Reader *self, const SafeguardExtractRow *row, const EventType *type)
+write_row (Reader *self, const SafeguardExtractRow *row, const EventType *type, guint *bad_column)
 {
   const Table *table = &self->table;
   g_autoptr (SafeguardJson) json = safeguard_json_new_line ();
@@ -426,7 +427,10 @@ write_row (Reader *self, const SafeguardExtractRow *row, const EventType *type)
           continue;
         }
       if (unreadable == NULL)
-        unreadable = g_string_new (NULL);
+        {
+          unreadable = g_string_new (NULL);
+          *bad_column = i + 1;
+        }
       g_string_append_printf (unreadable, " %s.", self->cell->str);
     }
   if (unreadable != NULL)
@@ -445,6 +449,26 @@ read_id (Reader *self, const SafeguardExtractRow *row, Column column)
                  && self->cell->len > 0
              ? g_strdup (self->cell->str)
              : NULL;
+}
+
+static void
+explain_cell (Reader *self,
+              SafeguardSourceRecord *record,
+              const SafeguardExtractRow *row,
+              guint column)
+{
+  const GPtrArray *names = self->table.names;
+  gboolean has_heading = column <= names->len && *(const char *)names->pdata[column - 1] != '\0';
+  g_autofree char *place = name_line (self, row->line);
+  g_autofree char *id = read_id (self, row, ID);
+
+  if (id != NULL)
+    safeguard_source_record_explain (
+        record, id,
+        g_strdup_printf ("in %s, column %u %s.", place, column,
+                         has_heading ? "has an error or a formula with no result. Give its value"
+                                     : "has a value but no heading. Give it one, or put text that "
+                                       "has commas in quotation marks"));
 }
 
 /* Some programs leave out the empty cells at the end of every line. */
@@ -482,9 +506,12 @@ add_row (Reader *self, const SafeguardExtractRow *row, gboolean is_last)
     add_stray (self, row, "it has no readable 'record'");
   else
     {
-      g_autofree char *text = write_row (self, row, type);
+      guint bad_column = 0;
+      g_autofree char *text = write_row (self, row, type, &bad_column);
       SafeguardSourceRecord *record = safeguard_source_add_row (self->source, id, text);
 
+      if (bad_column != 0)
+        explain_cell (self, record, row, bad_column);
       record->has_ambiguous_date |= self->cells.n_ambiguous > n_ambiguous;
       table->n_short += row->n_fields < table->names->len;
       self->whole->n_rows++;

@@ -9,6 +9,7 @@ free_record (gpointer data)
 
   if (self->rows != NULL)
     g_string_free (self->rows, TRUE);
+  g_clear_pointer (&self->problems, g_hash_table_unref);
   g_free (self->id);
   g_free (self);
 }
@@ -100,6 +101,14 @@ safeguard_source_add_row (SafeguardSource *self, const char *record, const char 
   found->n_rows++;
 
   return found;
+}
+
+void
+safeguard_source_record_explain (SafeguardSourceRecord *self, const char *row, char *problem)
+{
+  if (self->problems == NULL)
+    self->problems = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free);
+  g_hash_table_insert (self->problems, g_strdup (row), problem);
 }
 
 SafeguardSourceTable *

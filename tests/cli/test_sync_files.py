@@ -96,6 +96,7 @@ class Cells(NightTest):
                                  [(None, 'rejected'), (None, 'rejected'), ('c1', 'rejected')])
                 self.assertEqual(list(self.read_files()), ['c1.json'])
                 self.assertNotIn('text', self.read_rows('c1')['3'])
+                self.assertRegex(report['problems'][2]['problem'], '(line|row) 4.* column 5')
 
 
 class Lines(NightTest):
@@ -160,10 +161,11 @@ class DayAndMonth(NightTest):
         self.assertEqual(self.sync(self.referrals('02/09/2026'))['unchanged'], 1)
 
     def test_conflicting_dates_are_an_error_that_reports_danger(self):
-        self.sync(self.referrals('25/02/2026'))
+        ended = join_lines('record,id,type,at,immediate-danger', 'old,1,facts,2026-06-01,yes',
+                           'old,2,immediate-danger-ended,2026-06-02,')
+        self.assertEqual(self.sync(self.referrals('25/02/2026') + ended)['in_danger'], [])
         before = self.read_files()
-        self.file('rows.csv', self.referrals('25/02/2026', '04/14/2026')
-                  + join_lines('record,id,type,at,immediate-danger', 'c0,x,facts,2026-12-07,yes'))
+        self.file('rows.csv', self.referrals('25/02/2026', '04/14/2026') + ended + 'c0,x,facts,2026-12-07,yes\n')
         status, out, err = self.run_command(*self.make_command('--json'))
         error = json.loads(out)['error']
         self.assertEqual((status, error['code'], error['at']['line'], '999' in err), (1, 'impossible-date', 3, True))

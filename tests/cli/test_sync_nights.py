@@ -242,9 +242,9 @@ class HeldNight(NightTest):
         self.assertEqual(self.sync(None)['held'], [])
 
     def test_releasing_a_cut_night_retracts_nothing(self):
-        code = self.hold(make_file(self.rows)[:-20])['accept']
-        report = self.sync(None, '--accept', code, status=1)
-        self.assertEqual((report['held'], report['retracted'], len(self.read_rows('c7'))), ([], 0, 10))
+        for content in make_file(self.rows)[:-20], make_file([*self.rows[:-1], '(80 rows affected)']):
+            report = self.sync(None, '--accept', self.hold(content)['accept'], status=1)
+            self.assertEqual((report['held'], report['retracted'], len(self.read_rows('c7'))), ([], 0, 10))
 
     def test_an_accepted_record_is_no_loss(self):
         report = self.sync(make_file(self.rows[20:]), '--accept', 'c0', '--accept', 'c1')
@@ -335,6 +335,16 @@ class Interruptions(NightTest):
         self.assertEqual([row['Record'] for row in self.list_due() if row['Status'] == 'danger'], ['c1'])
         report = self.sync(None)
         self.assertEqual((report['changed'], report['unchanged'], self.is_out_of_date()), (1, 2, False))
+
+    def test_a_second_sync_waits_for_the_first(self):
+        first, held = self.start_and_wait_at('c1', [*make_rows(3), make_row('c0', 'x', 'child-seen', '2026-12-07'),
+                                                    DANGER])
+        self.file('rows.csv', make_file(make_rows(3))[:-20])
+        with subprocess.Popen([PROGRAM, *self.make_command()], cwd=self.folder, stdout=subprocess.DEVNULL) as second:
+            with self.assertRaises(subprocess.TimeoutExpired):
+                second.wait(2)
+            held.close()
+        self.assertEqual((first.wait(), second.returncode, self.is_out_of_date()), (0, 1, True))
 
     def test_a_file_that_changes_during_the_night_is_kept(self):
         process, held = self.start_and_wait_at('c1', [*make_rows(3), make_row('c0', 'x', 'child-seen', '2026-12-07'),

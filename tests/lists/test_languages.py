@@ -62,6 +62,22 @@ class EveryLanguage(FolderTest):
                          [(row[1], row[10]) for row in rows])
         self.assertTrue(answer['incomplete'])
 
+    def test_a_held_night_is_out_of_date(self):
+        whole = 'record,id,type,at,immediate-danger\nc1,1,referral-received,2026-12-01,\n'
+        top = self.write({'whole.csv': whole, 'cut.csv': whole + 'c1,2,facts,2026-12-07,yes\nc1,3,chi'})
+        for name, status in ('whole.csv', 0), ('cut.csv', 1):
+            done = run('sync', top / name, top / 'records', '--area', 'leeds', '--kind', 'concern', '--live-from',
+                       '2026-04-01')
+            self.assertEqual(done.returncode, status, done.stderr)
+        write_files(read_page('tracker.md'), top)
+        rows = list(csv.reader(io.StringIO(run('show', top / 'records', '--csv').stdout)))[1:]
+        expected = [f'{row[1]}: {row[3]}' for row in rows if row[0] in ('danger', 'unreadable')]
+        self.assertEqual(len(expected), 3)
+        for language, command in PROGRAMS.items():
+            with self.subTest(language):
+                lines = run_page(command, top).stdout.splitlines()
+                self.assertLessEqual({*expected, 'More may be due.'}, set(lines))
+
     def test_an_agencys_list(self):
         """The rapid review and an action for all partners do not name the police, but are theirs too."""
         records = [late_incident(), meeting('M1', action('A1', owner='All partners'), action('A2', owner='health'))]
