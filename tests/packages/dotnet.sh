@@ -7,7 +7,7 @@ source=$1 build=$2
 root=$(mktemp -d)
 trap 'rm -rf "$root"' EXIT
 export DOTNET_CLI_HOME="$root" DOTNET_NOLOGO=1 DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_CLI_WORKLOAD_UPDATE_NOTIFY_DISABLE=1
-export XDG_DATA_HOME="$root/none" XDG_DATA_DIRS="$root/none"
+export SAFEGUARD_SOURCE_ROOT="$source" XDG_DATA_HOME="$root/none" XDG_DATA_DIRS="$root/none"
 
 # run_project NAME [ARGUMENT...]: the program is on standard input.
 run_project() {
