@@ -31,7 +31,7 @@ const LONG_NUMBER = new RegExp('\\d'.repeat(16));
 // What may stand beside a question. The library would answer in spite of some other keys, and only tell of them.
 const OPTIONS = ['on', 'at', 'known-on', 'today', 'explain', 'readings', 'lapsed', 'model', 'leave-out-unknown', 'svg'];
 // The members of a request that have no time. So does `from`, unless it starts a timescale.
-const DATE_MEMBERS = ['on', 'date', 'to', 'since'];
+const DATE_MEMBERS = ['on', 'date', 'to', 'since', 'year'];
 // More than the library reads, so that a circle ends.
 const TOO_DEEP = 1000;
 
@@ -91,7 +91,7 @@ function typeOf(value) {
 }
 
 /**
- * The date in London of a Date or a Temporal time. Midnight as written keeps its date. Any other value is left to the library.
+ * The date in London of a Date or a Temporal time. Any other value is left to the library.
  * @param {any} value
  */
 function dateOf(value) {
@@ -101,7 +101,7 @@ function dateOf(value) {
     case 'Temporal.Instant':
       return formatDate(value.epochMilliseconds);
     case 'Temporal.ZonedDateTime':
-      return (value.equals(value.startOfDay()) ? value : value.withTimeZone('Europe/London')).toPlainDate();
+      return value.withTimeZone('Europe/London').toPlainDate();
     case 'Temporal.PlainDateTime':
       return value.toPlainDate();
     default:
@@ -110,17 +110,35 @@ function dateOf(value) {
 }
 
 /**
+ * @param {any} object
+ * @param {string} name
+ */
+function memberOf(object, name) {
+  return typeof object?.get === 'function' && typeOf(object) === 'Map' ? object.get(name) : object?.[name];
+}
+
+/**
+ * Replaces the times in the named members with their dates. An object that has no such time is returned as it is.
+ * @param {any} object
+ * @param {string[]} names
+ */
+function withDatesIn(object, names) {
+  const dates = names.flatMap(name => {
+    const given = memberOf(object, name);
+    return typeof given === 'object' && dateOf(given) !== given ? [[name, dateOf(given)]] : [];
+  });
+  return dates.length === 0 || object.toJSON ? object : Object.fromEntries([...membersOf(object), ...dates]);
+}
+
+/**
  * A request takes only a date in some members. This lets a caller give them the same values as any other.
  * @param {any} request
  */
 function withDates(request) {
-  if (!isPlain(request))
-    return request;
-  const names = request.verb === 'due' ? DATE_MEMBERS : [...DATE_MEMBERS, 'from'];
-  const dates = names.filter(name => typeof request[name] === 'object').map(name => [name, dateOf(request[name])]);
-  if (typeof request.input?.date === 'object' && isPlain(request.input))
-    dates.push(['input', {...request.input, date: dateOf(request.input.date)}]);
-  return dates.length === 0 ? request : {...request, ...Object.fromEntries(dates)};
+  const dated = withDatesIn(request, memberOf(request, 'verb') === 'due' ? DATE_MEMBERS : [...DATE_MEMBERS, 'from']);
+  const given = memberOf(dated, 'input');
+  const input = withDatesIn(given, ['date']);
+  return Object.is(input, given) ? dated : Object.fromEntries([...membersOf(dated), ['input', input]]);
 }
 
 /**

@@ -18,8 +18,6 @@ const TIMES = {
 };
 const DATE = '2026-06-01';
 const DATES = {PlainDate: Temporal.PlainDate.from(DATE)};
-// Date pickers give midnight in their own zone, which is on 31 May in London.
-const MIDNIGHT = {midnight: Temporal.ZonedDateTime.from('2026-06-01T00:00[Asia/Tokyo]')};
 const NOT_DATES = [Temporal.Duration.from('P1D'), Temporal.PlainTime.from('09:00'), Temporal.PlainYearMonth.from('2026-06'),
   DATES.PlainDate.withCalendar('hebrew'), TIMES.ZonedDateTime.withCalendar('hebrew'), new Date('soon')];
 
@@ -37,6 +35,11 @@ const TAKE_A_DATE = {
   'workingDays': (area, date) => door.workingDays(date, 1),
   'assess on': (area, on) => door.assess('leeds', {present: ['neglect']}, {on}),
   'a contact': (area, date) => door.assess('leeds', {present: ['neglect'], date}),
+  'a contact in a Map': (area, date) => door.assess('leeds', new Map([['present', ['neglect']], ['date', date]])),
+  'a contact of a class': (area, date) => door.assess('leeds', new class { present = ['neglect']; date = date; }()),
+  'a request in a Map': (area, date) =>
+    door.answer(new Map(Object.entries({'safeguard-request': 1, verb: 'working-days', date, days: 1}))),
+  'a reporting year': (area, year) => door.caseload(REFERRALS, {year, on: '2026-12-22'}),
   'incident on': (area, on) => door.incident('leeds', {present: ['child-died']}, {on}),
   'form on': (area, on) => door.form('leeds', 'contact', {}, {on}),
   'due on': (area, on) => door.due('rapid review', '2026-05-01', {on}),
@@ -85,11 +88,18 @@ function agree(calls, text, values) {
   }
 }
 
-agree(TAKE_A_DATE, DATE, {...DATES, ...TIMES, ...MIDNIGHT});
+agree(TAKE_A_DATE, DATE, {...DATES, ...TIMES});
 agree(TAKE_A_TIME, DATE, DATES);
 agree(TAKE_A_TIME, TIME, TIMES);
 
 test('the date is the one in London', () => assert.equal(door.workingDays(TIMES.Date, 1), '2026-06-02'));
+
+test('only an event keeps the date of a midnight in another zone', async () => {
+  const midnight = Temporal.ZonedDateTime.from('2026-06-01T00:00[Europe/Paris]');
+  assert.equal(TAKE_A_TIME.add(await opened, midnight), DATE);
+  assert.equal(door.workingDays(midnight, 1), door.workingDays('2026-05-31', 1));
+  assert.equal(door.due('rapid review', midnight).due, door.due('rapid review', '2026-05-31').due);
+});
 
 test('what is not a date is rejected', async () => {
   const area = await opened;
