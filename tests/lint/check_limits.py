@@ -33,7 +33,8 @@ def evaluate(text: str) -> int:
 def find_constant(root: pathlib.Path, file: str, name: str) -> int | None:
     """What the file defines the name as; None if it does not."""
     for path in (root / 'src').rglob(file):
-        found = re.search(rf'^#define {name} (.+?)(?:/\*.*)?$', path.read_text('utf-8'), re.M)
+        found = re.search(rf'^(?:#define {name}|(?:static )?constexpr \w+ {name} =) (.+?);? *(?:/\*.*)?$',
+                          path.read_text('utf-8'), re.M)
         if found:
             return evaluate(found[1])
     return None

@@ -143,7 +143,7 @@ gboolean safeguard_office_is_number (const char *text);
 /* Reads "1,200", "(£300)" or "12.5k". Returns FALSE if @text is not one amount in pounds. */
 gboolean safeguard_office_read_pounds (const char *text, double *pounds);
 /* £10 billion. A smaller amount in every cell of an office still adds up within 64 bits. */
-#define SAFEGUARD_OFFICE_MAX_PENCE 1000000000000
+constexpr gint64 SAFEGUARD_OFFICE_MAX_PENCE = 1000000000000;
 /* The same as safeguard_office_read_pounds(), to the nearest penny and below that limit. */
 gboolean safeguard_office_read_pence (const char *text, gint64 *pence);
 /* The first number, or NOT_COUNTED if it is missing, negative or not whole. */
