@@ -132,7 +132,7 @@ from . import _values as v
 
 
 def javascript(classes: List[Class]) -> str:
-    return f"// {LICENCE}\n// {NOTICE}\n/* eslint-env node */\n'use strict';\nmodule.exports = {{\n" + ''.join(
+    return f"// {LICENCE}\n// {NOTICE}\n'use strict';\nmodule.exports = {{\n" + ''.join(
         f'  {name}: {{parent: {repr(parent) if parent else "null"}, attributes: [\n'
         + ''.join(f'    {list(filter(None, (one.name, one.kind, one.when, one.type)))},\n' for one in attributes)
         + '  ]},\n' for name, parent, attributes in classes) + '};\n'

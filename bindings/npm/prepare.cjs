@@ -32,7 +32,9 @@ function findMissing() {
   const hasHeader = name => succeeds(`echo '#include <${name}>' | ${COMPILER} $CPPFLAGS $CFLAGS -E -`);
 
   return [
-    {name: 'GCC 16, or Clang 22 named in CC', debian: 'clang-22 libc6-dev', found: hasHeader('stdio.h')},
+    // Meson checks the compiler's version. Debian's default compiler is too old, so no package is suggested for it.
+    {name: 'GCC 16 or Clang 22 (see doc/installing.md), and the headers of the C library', debian: 'libc6-dev',
+      found: hasHeader('stdio.h')},
     {name: 'Meson', debian: 'meson', found: succeeds('meson --version')},
     {name: 'Ninja', debian: 'ninja-build', found: succeeds(`${process.env.NINJA || 'ninja'} --version`)},
     {name: 'pkg-config', debian: 'pkg-config', found: succeeds(`${PKG_CONFIG} --version`)},

@@ -1,9 +1,12 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Checks that each program and library in a folder is hardened, and has no folder of the build machine in its run path.
+"""Checks that each program and library in a folder is hardened.
+
+Its run path must have no folder of the build machine, unless LDFLAGS asks for that one.
 
 Usage: hardening.py [--unoptimised] FOLDER
 FORTIFY needs optimisation, so --unoptimised leaves that check out.
 """
+import os
 import pathlib
 import re
 import subprocess
@@ -28,11 +31,14 @@ def find_faults(path, is_optimised):
         wanted['FORTIFY'] = r'__\w+_chk@'
     yield from (f'{path} has no {name}' for name, pattern in wanted.items() if not re.search(pattern, text))
     for folders in re.findall(r'\((?:RPATH|RUNPATH)\).*\[(.*)\]', text):
-        yield from (f'{path} has the run path {one}' for one in folders.split(':') if one.startswith('/'))
+        yield from (f'{path} has the run path {one}' for one in folders.split(':')
+                    if one.startswith('/') and f'-rpath,{one}' not in os.environ.get('LDFLAGS', ''))
 
 
 def main(*arguments):
-    paths = [path for path in pathlib.Path(arguments[-1]).rglob('*') if path.is_file() and is_linked(path)]
+    # A virtual environment has links to the system's Python.
+    paths = [path for path in pathlib.Path(arguments[-1]).rglob('*')
+             if path.is_file() and not path.is_symlink() and is_linked(path)]
     faults = [fault for path in paths for fault in find_faults(path, '--unoptimised' not in arguments)]
     print(*faults, f'{len(paths)} files checked', sep='\n')
     sys.exit(1 if faults or not paths else 0)

@@ -25,7 +25,7 @@ MYPY = ['mypy', '--disallow-untyped-defs', '--disallow-incomplete-defs', '--igno
 ESLINT = [HERE / 'javascript/node_modules/.bin/eslint', f'--config={HERE / "javascript/eslint.config.mjs"}',
           '--max-warnings=0', '--no-color']
 # Leaks are for valgrind and the sanitizers: cppcheck does not know who owns what an array takes.
-# It reads the newest standard that it knows, so ./run installs a version that knows C23.
+# Without --std, cppcheck uses the newest C standard that it knows.
 CPPCHECK = [os.environ.get('CPPCHECK', 'cppcheck'),
             '--quiet', '--language=c', '--enable=warning,performance,portability',
             '--library=gtk', '--inline-suppr', '--template=gcc', '--error-exitcode=1', '-j2',

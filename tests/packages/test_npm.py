@@ -36,7 +36,7 @@ class NpmTest(unittest.TestCase):
 
     def test_no_build_tools(self):
         named = self.packages_to_install(PATH=str(self.folder))
-        self.assertLessEqual({'gcc', 'meson', 'ninja-build', 'pkg-config', 'libcsv-dev'}, named)
+        self.assertLessEqual({'libc6-dev', 'meson', 'ninja-build', 'pkg-config', 'libcsv-dev'}, named)
         self.assertLessEqual(named, set((ROOT / '.ci' / 'packages.txt').read_text(encoding='utf-8').split()))
 
     def test_only_what_is_missing_is_named(self):

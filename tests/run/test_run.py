@@ -164,6 +164,12 @@ class RunTest(unittest.TestCase):
         write(self.clone.with_name('bin'), {'clang-22': 'echo 22 4'}, script=True)
         self.call('env CC=clang-22 ./run demo')
 
+    def test_another_compiler_sets_the_folder_up_again(self):
+        self.call('./run demo')
+        write(self.clone.with_name('bin'), {'clang-22': 'echo 22 4'}, script=True)
+        self.call('env CC=clang-22 ./run demo')
+        self.assertIn('Clang 22', self.built('run-options').read_text().splitlines())
+
     def test_nothing_is_built_or_set_up_twice(self):
         self.call('./run install-packages page')
         self.call('./run demo')
