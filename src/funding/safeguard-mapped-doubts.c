@@ -23,6 +23,7 @@ typedef enum
   DOUBT_POINT,
   DOUBT_UNIT,
   DOUBT_CODE,
+  DOUBT_PAYER,
   N_DOUBTS,
 } Doubt;
 
@@ -51,6 +52,11 @@ static const struct
     [DOUBT_CODE]
     = {"code", "this code is shown with zeros that are only the cell's format, and would "
                "match an earlier rule with them"},
+    [DOUBT_PAYER]
+    = {"payer", "the rule that names this row's payer matches only inside a longer word",
+       "that payer is right", FALSE,
+       "To accept the longer word every month, add it to the rule's 'contains'. If "
+       "the payer is wrong, put a rule for the longer word above that rule."},
 };
 
 static gboolean
@@ -236,8 +242,13 @@ safeguard_mapped_extract_mark_doubts (SafeguardMappedExtract *self)
           [DOUBT_POINT] = !trusts_points && read_point (columns, row, amount) == POINT_UNCLEAR,
           [DOUBT_UNIT]
           = safeguard_money_unit_of_cell (units[amount], style) != SAFEGUARD_UNIT_POUNDS,
+          [DOUBT_PAYER]
+          = row->loose != NULL && safeguard_node_get (row->rule->then, "from") != NULL,
       };
 
+      /* The question takes the place of the warning. */
+      if (found[DOUBT_PAYER])
+        row->loose = NULL;
       for (Doubt doubt = 0; doubt < N_DOUBTS; doubt++)
         row->doubts |= (found[doubt] ? 1u : 0) << doubt;
       apply_answers (row, mapping);

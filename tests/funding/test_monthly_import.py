@@ -17,6 +17,8 @@ MAPPING = {
     'rules': [{'when': {'code': 1000}, 'then': {'type': 'spent', 'heading': 'staffing'}},
               {'when': {'code': 9200}, 'then': HEALTH},
               {'when': {'code': 9300}, 'then': {**HEALTH, 'purpose': 'Pilot'}},
+              {'when': {'description': {'contains': 'room'}, 'code': 6},
+               'then': {'type': 'spent', 'heading': 'venues'}},
               {'when': {'description': {'contains': 'PCC'}}, 'then': {'type': 'received', 'from': 'police'}}]}
 PAY = '2026-04-25', 1000, 'Payroll', 9_000
 INVOICE = '2026-05-11', 9200, 'ICB', -62_000
@@ -81,12 +83,46 @@ class Python(unittest.TestCase):
         rows = ('2026-06-01', 5, 'PCC room hire', 80), ('2026-06-01', 9300, 'Repaid', 80)
         self.assertEqual(self.find_rejected_lines(PAY, INVOICE, *rows), [4, 5])
 
-    def test_a_match_inside_a_word(self):
-        for details, n in ('NSPCC fee', 1), ('PCCs', 1), ('Kent PCC', 0), ('PCC42', 0), ('NSPCC & PCC', 0):
+    def test_a_payer_as_a_whole_word_is_credited(self):
+        for details in 'Kent PCC', 'PCC42', 'NSPCC & PCC', "PCC's grant":
             self.setUp()
             done = self.take(('2026-06-01', 5, details, -80))
-            self.assertEqual((len(done.added), len(done.warnings)), (1, n), details)
-            self.assertNotIn(details, ''.join(done.warnings))
+            self.assertEqual((len(done.added), done.warnings), (1, []), details)
+
+    def test_a_payer_inside_a_longer_word_stops_the_import(self):
+        for details in 'NSPCC fee', 'PCCs', 'OPCC':
+            self.assertEqual(self.find_rejected_lines(PAY, ('2026-06-01', 5, details, -80)), [3], details)
+        with self.assertRaises(safeguard.Error) as caught:
+            self.take(('2026-06-01', 5, 'NSPCC fee', -80))
+        self.assertIn("'accept: [payer/2026-06-01/80.00]'", str(caught.exception.details))
+        self.assertNotIn('NSPCC', str(caught.exception.details))
+
+    def test_each_answer_about_a_payer_inside_a_longer_word(self):
+        police, other = MAPPING['rules'][-1]['then'], {'type': 'received', 'heading': 'Other income'}
+        for details, changes, payer in (
+                ('OPCC', {'accept': ['payer/2026-06-01/80.00']}, 'police'),
+                ('OPCC', {'rules': [{'when': {'description': {'contains': ['PCC', 'OPCC']}}, 'then': police}]},
+                 'police'),
+                ('NSPCC', {'rules': [{'when': {'description': {'contains': 'NSPCC'}}, 'then': other},
+                                     *MAPPING['rules']]}, None)):
+            self.setUp()
+            done = self.take(('2026-06-01', 5, details, -80), **changes)
+            stored = json.loads(self.record.to_json())['events'][-1]
+            self.assertEqual((len(done.added), done.warnings, stored.get('from')), (1, [], payer), changes)
+
+    def test_an_accepted_payer_answers_only_its_own_row(self):
+        june, july = ('2026-06-01', 5, 'OPCC', -80), ('2026-07-01', 5, 'NSPCC', -80)
+        self.take(june, accept=['payer/2026-06-01/80.00'])
+        self.assertEqual(self.find_rejected_lines(june, july, accept=['payer/2026-06-01/80.00']), [3])
+        # Once it is stored, it no longer stops an import.
+        done = self.take(june, PAY)
+        self.assertEqual((len(done.added), len(done.warnings)), (1, 1))
+
+    def test_a_heading_inside_a_longer_word_only_warns(self):
+        rules = [{'when': {'description': {'contains': 'train'}}, 'then': {'type': 'spent', 'heading': 'training'}}]
+        done = self.take(('2026-06-01', 5, 'Trainers', 80), rules=rules)
+        self.assertEqual((len(done.added), len(done.warnings)), (1, 1))
+        self.assertNotIn('Trainers', done.warnings[0])
 
     def test_leading_zeros_matter_only_if_they_separate_rules(self):
         rules = [{'when': {'code': code}, 'then': {'type': 'spent', 'heading': heading}}
@@ -177,7 +213,7 @@ class Command(unittest.TestCase):
         record.retract(*record.import_extract(MAPPING, export(PAY)).added, 'Not ours')
         self.file.write_text(record.to_json())
         for rows, codes in (((PAY, CANCELLED), ['import-has-no-money-in', 'import-row-retracted']),
-                            ([('2026-06-01', 5, 'NSPCC', -80)], ['import-matches-inside-word'])):
+                            ([('2026-06-01', 6, 'Classroom', 80)], ['import-matches-inside-word'])):
             answer = subprocess.check_output([os.environ['SAFEGUARD'], *self.IMPORT.split(), '--json', '-'],
                                              cwd=self.folder, input=export(*rows))
             self.assertEqual([warning['code'] for warning in json.loads(answer)['warnings']], codes)
