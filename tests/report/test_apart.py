@@ -3,6 +3,7 @@
 import csv
 import os
 import pathlib
+import random
 import subprocess
 import tempfile
 import unittest
@@ -41,6 +42,52 @@ class ApartTest(unittest.TestCase):
             cells = {cell for row in csv.reader(file) for cell in row}
         self.assertLessEqual(len(cells & {'40', '39', '38'}), 1)
         self.assertIn('400', cells)
+
+    def publish(self, rows):
+        """Returns the labels whose counts are shown. `rows` maps each label to its quarters."""
+        (self.here / 'office' / 'Scorecard.csv').write_text(
+            'Indicator,2025-26 Q1,2025-26 Q2,2025-26 Q3,2025-26 Q4\n'
+            + ''.join(f'{label},{",".join(map(str, quarters))}\n' for label, quarters in rows.items()))
+        (self.here / 'office' / 'safeguard-year.txt').write_text(''.join(f'publish {label} = yes\n' for label in rows))
+        self.assertEqual(self.write('out'), 0)
+        with (self.here / 'out' / 'activity.csv').open(encoding='utf-8-sig') as file:
+            return {row[0] for row in csv.reader(file) if row[2].isdigit()}
+
+    def make_long_sum(self, n_parts, n_between, others):
+        """A total, and parts with unrelated labels, of which the last is 3. Other rows have counts in `others`."""
+        chance = random.Random(n_parts)
+        parts = {f'Source {n}': [chance.randrange(20, 400) for _ in range(4)] for n in range(n_parts - 1)}
+        parts['Probation'] = [1, 0, 2, 0]
+        rows = {'Referrals': [sum(quarter) for quarter in zip(*parts.values())]}
+        for label, quarters in parts.items():
+            for _ in range(n_between):
+                rows[f'Measure {len(rows)}'] = [chance.choice(others) for _ in range(4)]
+            rows[label] = quarters
+        return rows, {'Referrals', *parts} - {'Probation'}
+
+    def test_a_total_less_many_parts_reveals_nothing(self):
+        large, small = range(10_000, 900_000), range(20, 400)
+        for shape in (3, 4, large), (4, 4, large), (5, 3, large), (12, 3, large), (9, 1, small), (5, 12, small):
+            with self.subTest(shape):
+                rows, revealing = self.make_long_sum(*shape)
+                shown = self.publish(rows)
+                self.assertNotIn('Probation', shown)
+                self.assertFalse(revealing <= shown)
+                self.assertGreater(len(shown), len(rows) * 0.6)
+
+    def test_a_long_sum_that_a_quarter_contradicts_hides_nothing_more(self):
+        rows, revealing = self.make_long_sum(5, 3, range(10_000, 900_000))
+        rows['Referrals'][0] += 7
+        rows['Referrals'][1] -= 7
+        self.assertLessEqual(revealing, self.publish(rows))
+
+    def test_a_large_scorecard_still_publishes(self):
+        rows, revealing = self.make_long_sum(6, 1, range(20, 400))
+        chance = random.Random(1)
+        rows.update({f'Other {n}': [chance.randrange(20, 20_000) for _ in range(4)] for n in range(300)})
+        shown = self.publish(rows)
+        self.assertFalse(revealing <= shown)
+        self.assertGreater(len(shown), 280)
 
     def test_a_totals_parts_can_be_at_any_distance(self):
         others = [f'Contacts in zone {n},' + ','.join(str(1000 + 137 * n * n + 91 * q) for q in range(4))

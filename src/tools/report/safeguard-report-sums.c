@@ -7,6 +7,8 @@
 
 #include <string.h>
 
+#include "safeguard-disclosure-long-sums-private.h"
+
 /* Distances in rows. Within BESIDE, a sum is always accepted. Within NEAR, the quarters must not
  * contradict it. At any other distance, they must confirm it. */
 #define BESIDE 3
@@ -439,6 +441,37 @@ safeguard_report_sums_explore (Sums *self, Count *count)
   extend (self, &pool, 0, &terms, count->value);
 }
 
+/* These have their own limit, so they never cause every count to be hidden. */
+static void
+add_long_sums (Sums *self, const GPtrArray *activity)
+{
+  g_autoptr (GArray) rows = g_array_new (FALSE, FALSE, sizeof (SafeguardQuarterlyCount));
+
+  for (guint i = 0; i < activity->len; i++)
+    {
+      const Count *count = activity->pdata[i];
+      SafeguardQuarterlyCount row = {.id = count->id};
+      guint q = 0;
+
+      for (; q < SAFEGUARD_N_QUARTERS && count->quarters[q] >= 0; q++)
+        row.quarters[q] = (gint64)MIN (count->quarters[q], MAX_VALUE);
+      if (q == SAFEGUARD_N_QUARTERS && count->is_known)
+        g_array_append_val (rows, row);
+    }
+  safeguard_disclosure_add_long_sums (self->disclosure, (const SafeguardQuarterlyCount *)rows->data,
+                                      rows->len);
+}
+
+static gboolean
+has_hidden_count (const Sums *self)
+{
+  for (guint i = 0; i < self->counts->len; i++)
+    if (((const Count *)self->counts->pdata[i])->is_hidden)
+      return TRUE;
+
+  return FALSE;
+}
+
 /* --- from last year to this one */
 
 static double
@@ -635,6 +668,9 @@ safeguard_report_sums_new (const SafeguardYearlyReport *report,
     add_repeats (self, with_totals->pdata[i]);
   for (guint i = 0; i < 2; i++)
     add_pairs (self, (Count **)self->lists[i]->pdata, self->lists[i]->len);
+  for (guint i = 0; i < 2 && has_hidden_count (self) && !safeguard_report_sums_are_spent (self);
+       i++)
+    add_long_sums (self, self->activity[i]);
 
   return self;
 }
