@@ -55,6 +55,8 @@ typedef struct
   gboolean is_presumed;
   /* It has the words of an opening balance, but is listed as spending. */
   gboolean may_be_spending;
+  /* Its amount is from a column of running balances, so it includes every earlier payment. */
+  gboolean is_running_balance;
 
   /* The functions below set these. */
   SafeguardMoneyRole role;

@@ -473,8 +473,10 @@ judge_opening (Book *self, SafeguardMoneyRow *row)
       gboolean may_be_chance = first == NULL && !follows_closing && row->day == self->last_day
                                && count_in_balance (self, row) == 1;
 
-      row->role = row->is_equal || first != NULL ? SAFEGUARD_ROW_REPEATED : SAFEGUARD_ROW_OPENING;
-      row->is_in_doubt = may_be_chance || (!row->is_equal && first != NULL);
+      gboolean must_repeat = first != NULL || row->is_running_balance;
+
+      row->role = row->is_equal || must_repeat ? SAFEGUARD_ROW_REPEATED : SAFEGUARD_ROW_OPENING;
+      row->is_in_doubt = may_be_chance || (!row->is_equal && must_repeat);
     }
 }
 

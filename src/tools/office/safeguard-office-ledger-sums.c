@@ -60,8 +60,9 @@ static SafeguardMoneyRow
 describe_row (const SafeguardOfficeLine *line, SafeguardLedgerDescribe describe, gpointer data)
 {
   const char *date = safeguard_office_get (line, "day");
-  SafeguardMoneyRow row = {.is_optional = line->row->is_unpaid
-                                          || safeguard_office_is_hidden (line->table, line->row)};
+  SafeguardMoneyRow row
+      = {.is_optional = line->row->is_unpaid || safeguard_office_is_hidden (line->table, line->row),
+         .is_running_balance = line->row->is_running_balance};
   const char *label = find_label (line->table, line->row, &row.label);
 
   /* "April total" is not a date. */
@@ -274,7 +275,7 @@ apply_roles (SafeguardOffice *office, const Ledger *self)
       SafeguardOfficeLine line = {office, self->table, from};
 
       /* Under spending, it may be the year's spending so far. A cash book may start overdrawn. */
-      if ((row->role == SAFEGUARD_ROW_OPENING && row->in == 0)
+      if ((row->role == SAFEGUARD_ROW_OPENING && row->in == 0 && !row->is_running_balance)
           || (row->role == SAFEGUARD_ROW_REPEATED && row->may_be_spending && !row->is_equal))
         {
           row->role = SAFEGUARD_ROW_PAYMENT;

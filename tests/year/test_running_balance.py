@@ -1,0 +1,66 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""An opening balance that is only in a cash book's running "Balance" column."""
+import unittest
+
+from test_money import pounds, year
+
+HEAD = 'Date,Details,Income,Expenditure,Balance'
+OPENING = '01/04/2026,Balance brought forward,,,38420.00'
+APRIL = ['10/04/2026,Police contribution,20000.00,,58420.00', '28/04/2026,Staffing,,12000.00,46420.00']
+MAY = ['01/05/2026,Balance b/f,,,46420.00', '28/05/2026,Training,,2000.00,44420.00']
+RIGHT = (38420, 20000, 14000)
+
+
+def read(*sheets):
+    answer = year({f'ledger {n}.csv': '\n'.join(lines) + '\n' for n, lines in enumerate(sheets)})
+    return pounds(answer), len(answer['questions'])
+
+
+class RunningBalance(unittest.TestCase):
+    def test_it_counts_once_however_the_book_is_laid_out(self):
+        undated = [line[10:] if 'Balance b' in line else line for line in (OPENING, *APRIL, *MAY)]
+        for name, sheets in {
+            'one page': [[HEAD, OPENING, *APRIL, MAY[1]]],
+            'two pages': [[HEAD, OPENING, *APRIL, *MAY]],
+            'two files': [[HEAD, OPENING, *APRIL], [HEAD, *MAY]],
+            'newest first': [[HEAD, *reversed([OPENING, *APRIL, *MAY])]],
+            'no dates': [[HEAD, *undated]],
+            'zeros': [[HEAD, OPENING.replace(',,,', ',0.00,0.00,'), *APRIL, MAY[1]]],
+            'a total': [[HEAD, OPENING, *APRIL, MAY[1], ',Total,20000.00,14000.00,']],
+            'a closing balance': [[HEAD, OPENING, *APRIL, MAY[1], '31/05/2026,Balance c/f,,,44420.00']],
+            'under income too': [[HEAD, OPENING.replace(',,,', ',38420.00,,'), *APRIL, *MAY]],
+            'another heading': [[HEAD.replace('Balance', 'Running balance'), OPENING, *APRIL, *MAY]],
+        }.items():
+            with self.subTest(name):
+                self.assertEqual(read(*sheets), (RIGHT, 0))
+
+    def test_one_column_of_amounts_with_either_sign(self):
+        for sign in 1, -1:
+            lines = [f'01/04/2026,Balance brought forward,,{38420 * sign}',
+                     f'10/04/2026,Police contribution,{20000 * sign},{58420 * sign}',
+                     f'28/04/2026,Staffing,{-14000 * sign},{44420 * sign}']
+            self.assertEqual(read(['Date,Details,Amount,Balance', *lines]), (RIGHT, 0), sign)
+
+    def test_a_book_with_only_spending(self):
+        self.assertEqual(read(['Date,Details,Expenditure,Balance', '01/04/2026,Balance b/f,,38420.00',
+                               '28/04/2026,Staffing,12000.00,26420.00', '28/05/2026,Training,2000.00,24420.00']),
+                         ((38420, 0, 14000), 0))
+
+    def test_a_deficit(self):
+        self.assertEqual(read([HEAD, '01/04/2026,Balance b/f,,,-500.00', APRIL[0].replace('58420', '19500'),
+                               APRIL[1].replace('46420', '7500')]), ((-500, 20000, 12000), 0))
+
+    def test_a_later_page_is_never_the_opening_balance(self):
+        from_nothing = [APRIL[0].replace('58420', '20000'), APRIL[1].replace('46420', '8000'),
+                        MAY[0].replace('46420', '8000'), MAY[1].replace('44420', '6000')]
+        self.assertEqual(read([HEAD, *from_nothing]), ((0, 20000, 14000), 0))
+        # This one shows that the opening balance is missing.
+        self.assertEqual(read([HEAD, *APRIL, *MAY]), ((0, 20000, 14000), 1))
+
+    def test_other_rows_with_only_a_balance_are_not_money(self):
+        found, _ = read([HEAD, OPENING, *APRIL, '30/04/2026,Conference brought forward to May,,,46420.00', MAY[1]])
+        self.assertEqual(found, RIGHT)
+
+
+if __name__ == '__main__':
+    unittest.main()
