@@ -36,7 +36,8 @@ typedef struct
   gint64 promised;
   const SafeguardFundAct *earliest;
   gboolean has_pledge; /* and not only a due amount or a share */
-  gboolean has_share, has_unclear_pledge;
+  gboolean has_share;
+  const SafeguardFundAct *unclear;     /* the last pledge that may repeat an earlier one; or NULL */
   const SafeguardAccountChange *raise; /* the last pledge that added to the promise; or NULL */
 
   gint64 due, newest_due;
@@ -73,12 +74,19 @@ read_pledge (Terms *terms, const SafeguardAccountChange *change, gint64 pence, g
     terms->due = 0;
   if (pence == 0 || is_replaced)
     return;
-  terms->has_unclear_pledge |= may_repeat (terms, act, pence);
+  if (may_repeat (terms, act, pence))
+    terms->unclear = act;
   if (terms->earliest == NULL || act->moment.day < terms->earliest->moment.day)
     terms->earliest = act;
   terms->promised += pence;
   terms->has_pledge |= act->type == SAFEGUARD_FUND_PLEDGED;
   terms->has_share |= act->type == SAFEGUARD_FUND_SHARES_PLEDGED;
+}
+
+static gboolean
+is_queried (const SafeguardPromise *promise, gint year)
+{
+  return promise->year >= year - 1 || promise->unpaid > 0;
 }
 
 /* One for each year of each account. (transfer full) */
@@ -127,6 +135,21 @@ read_terms (const SafeguardBook *source)
   return all;
 }
 
+gboolean
+safeguard_book_pledge_is_unclear (const SafeguardBook *self,
+                                  const SafeguardFundAct *pledge,
+                                  gint year)
+{
+  g_autofree Terms *terms = read_terms (self);
+
+  for (guint i = 0; i < self->accounts->len; i++)
+    if (terms[i].unclear == pledge
+        && is_queried (&g_array_index (self->accounts, SafeguardPromise, i), year))
+      return TRUE;
+
+  return FALSE;
+}
+
 /* Whether a pledge added to the promise after the last of its due dates, and so seems to be late.
  */
 static gboolean
@@ -168,7 +191,7 @@ query_promise (SafeguardFundRuling *self, const SafeguardPromise *promise, const
   const SafeguardPromise *before
       = safeguard_accounts_find (self->book->accounts, promise->contributor, promise->year - 1);
 
-  if (terms->has_unclear_pledge)
+  if (terms->unclear != NULL)
     add_query (self, "second-promise", promise, promise->pledged);
   if (terms->due > promise->pledged && !is_new_date)
     add_query (self, "more-due-than-promised", promise, terms->due);
@@ -276,7 +299,7 @@ safeguard_fund_ruling_query_accounts (SafeguardFundRuling *self, const Safeguard
     {
       const SafeguardPromise *promise = &g_array_index (self->book->accounts, SafeguardPromise, i);
 
-      if (promise->year >= self->year - 1 || promise->unpaid > 0)
+      if (is_queried (promise, self->year))
         query_promise (self, promise, &terms[i]);
       if (promise->unpaid > 0)
         query_debt (self, source, promise);

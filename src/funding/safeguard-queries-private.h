@@ -20,6 +20,16 @@ void safeguard_fund_ruling_query_changed_rows (SafeguardFundRuling *self,
 void safeguard_fund_ruling_query_missing_rows (SafeguardFundRuling *self,
                                                const SafeguardBook *source);
 
+/* Whether the statement for @year would warn that @pledge, the book's last act, may repeat an
+ * earlier promise. */
+gboolean safeguard_book_pledge_is_unclear (const SafeguardBook *self,
+                                           const SafeguardFundAct *pledge,
+                                           gint year);
+/* The same for money that is @added to a reserve with no source, and may be from the balance. */
+gboolean safeguard_book_reserve_is_unclear (const SafeguardBook *self,
+                                            const SafeguardFundAct *added,
+                                            gint year);
+
 /* Adds a finding for each open commitment that a payment at or after @first_act of the book may
  * have paid. Returns the most that may be counted twice. */
 gint64
@@ -49,11 +59,17 @@ safeguard_fund_ruling_add_query (SafeguardFundRuling *self, int debtor, Safeguar
 /* The most warnings of one sort about single entries. */
 #define SAFEGUARD_FUND_MAX_QUERIES 20
 
-/* Whether @act is dated in the statement's year or the one before. */
+/* Whether @act is dated in the financial @year or the one before. */
+static inline gboolean
+safeguard_fund_act_is_recent (const SafeguardFundAct *act, gint year)
+{
+  gint own = safeguard_fund_act_get_day_year (act);
+
+  return own == year || own == year - 1;
+}
+
 static inline gboolean
 safeguard_fund_ruling_is_recent (const SafeguardFundRuling *self, const SafeguardFundAct *act)
 {
-  gint year = safeguard_fund_act_get_day_year (act);
-
-  return year == self->year || year == self->year - 1;
+  return safeguard_fund_act_is_recent (act, self->year);
 }

@@ -24,12 +24,12 @@ is_reserve_account (const SafeguardBook *book, guint32 account)
 }
 
 static Balances *
-add_up_days (const SafeguardFundRuling *statement, const SafeguardBook *book)
+add_up_days (const SafeguardBook *book, gint year)
 {
   Balances *self = g_new0 (Balances, 1);
-  gint64 opening = safeguard_statement_get_year_end (book, statement->year - 1).outside_ledger;
+  gint64 opening = safeguard_statement_get_year_end (book, year - 1).outside_ledger;
 
-  self->first = safeguard_financial_year_begin (statement->year - 1);
+  self->first = safeguard_financial_year_begin (year - 1);
   for (guint32 entry = 0; entry < safeguard_ledger_get_n_entries (book->ledger); entry++)
     {
       SafeguardDayNumber day = safeguard_ledger_get_head (book->ledger, entry).effective;
@@ -71,6 +71,31 @@ is_reserve_heading (const SafeguardFunding *funding, int heading)
 }
 
 /* An entry is in doubt only if the fund had enough money for its other meaning. */
+static gboolean
+has_other_meaning (const Balances *balances, const SafeguardBook *book, const SafeguardFundAct *act)
+{
+  guint slot = (guint)(act->moment.day - balances->first);
+  gint64 pence = safeguard_book_get_amount (book, act);
+  gint64 available = act->type == SAFEGUARD_FUND_RESERVE_ADDED
+                         ? safeguard_pence_add (balances->bank[slot], -balances->reserves[slot])
+                         : balances->reserves[slot];
+
+  return pence > 0 && available >= pence;
+}
+
+gboolean
+safeguard_book_reserve_is_unclear (const SafeguardBook *self,
+                                   const SafeguardFundAct *added,
+                                   gint year)
+{
+  if (!safeguard_fund_act_is_recent (added, year))
+    return FALSE;
+
+  g_autofree Balances *balances = add_up_days (self, year);
+
+  return has_other_meaning (balances, self, added);
+}
+
 void
 safeguard_fund_ruling_query_reserves (SafeguardFundRuling *self, const SafeguardBook *source)
 {
@@ -87,17 +112,12 @@ safeguard_fund_ruling_query_reserves (SafeguardFundRuling *self, const Safeguard
 
       if (!(is_added || is_received) || !safeguard_fund_ruling_is_recent (self, act))
         continue;
-      balances = balances != NULL ? balances : add_up_days (self, source);
+      balances = balances != NULL ? balances : add_up_days (source, self->year);
 
-      guint slot = (guint)(act->moment.day - balances->first);
-      gint64 pence = safeguard_book_get_amount (source, act);
-      gint64 available = is_added
-                             ? safeguard_pence_add (balances->bank[slot], -balances->reserves[slot])
-                             : balances->reserves[slot];
-      g_autofree char *amount = safeguard_pence_to_text (pence);
+      g_autofree char *amount = safeguard_pence_to_text (safeguard_book_get_amount (source, act));
       g_autofree char *when = safeguard_day_number_to_text (act->moment.day);
 
-      if (pence > 0 && available >= pence && n++ < SAFEGUARD_FUND_MAX_QUERIES)
+      if (has_other_meaning (balances, source, act) && n++ < SAFEGUARD_FUND_MAX_QUERIES)
         safeguard_fund_ruling_add_query (
             self, SAFEGUARD_QUERY_NOBODY,
             safeguard_finding_new (is_added ? "reserve-source-unknown" : "reserve-not-drawn", NULL,

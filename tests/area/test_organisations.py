@@ -257,7 +257,7 @@ class Funds(unittest.TestCase):
 
     def test_stored_waiver_of_a_split_account(self):
         record, shorter = fund(KENT, ('pledged', ACUTE, 900)), 'East Kent Hospitals University NHS FT'
-        record.add('pledged', at=DAY, from_=shorter, pence=200)
+        record.add('pledged', at=DAY, from_=shorter, pence=200, replaces=False)
         record.add('waived', at=NEXT, from_='nhs-trust', pence=1100)
         self.assertEqual(column(renamed(KENT, record, shorter, COMMUNITY), 'accounts', 'unpaid'), [0, 200])
         with self.assertRaises(safeguard.Error):

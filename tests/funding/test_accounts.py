@@ -43,7 +43,7 @@ class Promises(Case):
     def test_a_revised_promise_replaces_the_first(self):
         first = self.police('pledged', '2026-04-01', 60_000)
         self.police('received', '2026-04-20', 60_000)
-        second = self.police('pledged', '2026-09-08', 66_000)
+        second = self.fund.store('pledged', '2026-09-08', 66_000, **{'from': 'police'})
         self.check({2026: 66_000}, ['second-promise'])
         self.fund.record.correct(second, 'It was an extra amount', replaces=False)
         self.check({2026: 66_000})
@@ -93,7 +93,7 @@ class Promises(Case):
 
     def test_a_later_total_settles_an_earlier_doubt(self):
         for day in '01', '02':
-            self.police('pledged', f'2026-04-{day}', 1_000)
+            self.fund.store('pledged', f'2026-04-{day}', 1_000, **{'from': 'police'})
         self.police('pledged', '2026-04-03', 0, replaces=True)
         self.assertEqual(self.fund.read_accounts(NOW), [])
         self.police('pledged', '2026-04-04', 1_500)
@@ -360,7 +360,7 @@ class Reserves(Case):
     def test_an_underspend_is_moved(self):
         self.police('received', '2025-05-01', 150_000)
         self.fund.add('spent', '2026-03-02', 138_000, heading='staffing')
-        move = self.reserve('added', '2026-03-31', 10_000)
+        move = self.fund.store('reserve-added', '2026-03-31', 10_000, reserve='review-reserve')
         self.check({}, ['reserve-source-unknown'])
         self.assertEqual(self.money('2026-03-31'), [150_000, 12_000, 22_000])
         self.fund.record.correct(move, 'It was the underspend', from_balance=True)

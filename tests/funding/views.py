@@ -59,6 +59,14 @@ class Fund:
     def add(self, kind, at, pounds=None, **fields):
         return self.record.add(kind, at=at, **({} if pounds is None else {'pence': pounds * 100}), **fields)
 
+    def store(self, kind, at, pounds, **fields):
+        """Adds an entry as an earlier version stored it, without the checks of `add()`."""
+        stored = json.loads(self.record.to_json())
+        id = f'stored-{len(stored["events"])}'
+        stored['events'].append({'id': id, 'type': kind, 'at': at, 'pence': pounds * 100, **fields})
+        self.record = self.area.load(stored)
+        return id
+
     def find(self, code, on=NOW):
         return [finding.message for finding in self.record.evaluate(on).findings if finding.code == code]
 

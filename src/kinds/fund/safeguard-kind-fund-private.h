@@ -65,6 +65,13 @@ gboolean safeguard_fund_check_change (const SafeguardContext *context,
                                       SafeguardEvent *event,
                                       SafeguardEvent *replaced,
                                       GError **error);
+/* Checks a new @event, which is the last of the @events that @trial has accepted. Fails with
+ * MISSING_KEY if the result would have to ask for its `replaces` or `from-balance`. */
+gboolean safeguard_fund_check_is_clear (const SafeguardContext *context,
+                                        const SafeguardTrial *trial,
+                                        const GPtrArray *events,
+                                        SafeguardEvent *event,
+                                        GError **error);
 /* The fields of @type. Financial years are offered around @day. (transfer full) */
 SafeguardFields *safeguard_fund_fields_new (const SafeguardFunding *funding,
                                             SafeguardFundType type,
