@@ -15,6 +15,8 @@ char *safeguard_other_names_find_doubtful (const SafeguardKind *kind,
                                            const SafeguardFields *fields,
                                            const char *type,
                                            const SafeguardNode *given);
+/* Fails with UNKNOWN_EVENT if a new entry cannot have that doubtful @name, which may be NULL. */
+gboolean safeguard_other_names_check_new (const char *name, GError **error);
 /* The doubtful name of a choice in @replaced, if a correction with @given leaves that choice alone.
  * Otherwise NULL. */
 const char *safeguard_other_names_find_kept (const SafeguardFields *fields,

@@ -122,7 +122,7 @@ class OtherNamesTest(Case):
         return incident
 
     def test_the_summary_says_what_was_recorded(self):
-        for name, stored in (('rapid-review-started', 'rapid-review-convened'),
+        for name, stored in (('notified', 'notification-sent'), ('aware', 'authority-aware'),
                              ('serious-incident-notification', 'notification-sent'),
                              ('rapid-review-held', 'review-undertaken'), ('lcspr', 'local-review-decided')):
             with self.subTest(name):
@@ -156,17 +156,38 @@ class OtherNamesTest(Case):
         self.assertEqual(len(find_notices(incident, 'already happened', 'retract entry soon')), 1)
         incident.correct('soon', 'Wrong date', at='2026-09-02')
 
+    def test_a_name_that_could_end_tasks_by_mistake_is_rejected(self):
+        for name in ('rapid-review-started', 'rapid-review-is-started', 'the-rapid-review-started',
+                     'rapidReviewStarted', 'Rapid review started'):
+            with self.subTest(name):
+                incident = self.start('information-requested')
+                with self.assertRaises(safeguard.Error) as caught:
+                    incident.add(name, reason='The baby is not breathing')
+                error = caught.exception
+                self.assertEqual((error.code, error.path, incident.revision), ('unknown-event', 'type', 3))
+                self.assertRegex(error.remedy, "'information-requested'.*'rapid-review-convened'")
+                self.assertIsNotNone(error.danger)
+
+    def test_a_stored_entry_with_that_name_keeps_its_meaning(self):
+        real = self.start('rapid-review-convened')
+        stored = json.loads(real.to_json())
+        stored['events'][-1]['entered-as'] = 'rapid-review-started'
+        incident = AREA.load(stored)
+        self.assertEqual(*([(item.id, item.state) for item in one.evaluate().checklist] for one in (incident, real)))
+        self.assertEqual(len(find_notices(incident, 'rapid-review-convened', 'retract entry met')), 1)
+        incident.correct('met', 'Wrong agency', by='police')
+
     def test_every_spelling_of_a_doubtful_name_is_explained(self):
-        for name in ('rapid-review-is-started', 'the-rapid-review-started', 'rapidReviewStarted'):
+        for name in ('rapid-review-is-held', 'the-rapid-review-held', 'rapidReviewHeld'):
             with self.subTest(name):
                 incident = self.start(name)
-                self.assertEqual(list_stored(incident)[-1]['entered-as'], 'rapid-review-started')
-                self.assertEqual(len(find_notices(incident, 'rapid-review-convened', 'retract entry met')), 1)
+                self.assertEqual(list_stored(incident)[-1]['entered-as'], 'rapid-review-held')
+                self.assertEqual(len(find_notices(incident, 'review-undertaken', 'retract entry met')), 1)
         for name in ('rapid-review-meeting', 'the-panel-is-notified', 'Rapid review convened'):
             self.assertNotIn('entered-as', store('incident', name))
 
     def test_the_notice_ends_once_the_record_has_moved_on(self):
-        incident = self.start('rapid-review-started')
+        incident = self.start('rapid-review-held')
         incident.add('facts-gathered')
         self.assertEqual(len(find_notices(incident, 'retract entry met')), 1)
         later = safeguard.Area.open('rutland', now='2026-09-22T12:00').load(incident.to_json())
@@ -174,7 +195,7 @@ class OtherNamesTest(Case):
 
     def test_a_retry_matches_an_entry_with_the_events_own_name(self):
         with self.assertRaises(safeguard.Error) as caught:
-            self.start('rapid-review-convened').add('rapid-review-started', id='met')
+            self.start('review-undertaken').add('rapid-review-held', id='met')
         self.assertEqual(caught.exception.code, 'duplicate-event')
 
 

@@ -19,6 +19,12 @@ events:
   scr: *review-decided
   serious-case-review: *review-decided
 
+# A new entry cannot have one of these names from the list above, because the wrong reading would end tasks. Each has its remedy.
+rejected-events:
+  rapid-review-started: >-
+    If agencies have been asked for their returns, add 'information-requested'.
+    If the rapid review panel has met, add 'rapid-review-convened'.
+
 # Other names for a field's choices. A name that is added here must be accepted for ever.
 # One that has nothing under `says` has only one meaning, so it is not kept.
 choices:
