@@ -25,6 +25,8 @@ gboolean safeguard_field_read_date (const char *field,
                                     const char *text,
                                     SafeguardMoment *out,
                                     GError **error);
+/* Rejects an ambiguous time in a new entry. */
+gboolean safeguard_field_check_new_time (const char *field, const char *text, GError **error);
 /* Puts the type and the id of an event into @error. @type and @id may be NULL. Returns FALSE. */
 gboolean safeguard_error_name_event (GError **error, const char *type, const char *id);
 /* The same for an error that the rules gave for @event. It also finds the field, and removes the

@@ -113,6 +113,21 @@ safeguard_field_read_date (const char *field,
                                     : "the value is not a valid date");
 }
 
+gboolean
+safeguard_field_check_new_time (const char *field, const char *text, GError **error)
+{
+  g_autoptr (GError) failure = NULL;
+
+  if (safeguard_moment_check_unambiguous (text, NULL, &failure))
+    return TRUE;
+
+  SafeguardIssue *issue = safeguard_error_peek_issue (failure);
+
+  return safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_IMPOSSIBLE_TIME, field,
+                                            safeguard_issue_peek_own_remedy (issue), "%s",
+                                            safeguard_issue_get_message (issue));
+}
+
 /* Replaces the path and the message of @error, and keeps the rest. */
 static void
 reword_as (GError **error, const char *path, const char *message, gboolean names_field)

@@ -5,6 +5,7 @@
 #include "safeguard-clock-findings-private.h"
 #include "safeguard-clock-holiday-end-private.h"
 #include "safeguard-concern-steps-private.h"
+#include "safeguard-event-time-private.h"
 #include "safeguard-journey-steps-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-headline-date-private.h"
@@ -359,6 +360,11 @@ safeguard_door_due (SafeguardRequest *request, SafeguardJson *builder, GError **
                             &from);
   if (!safeguard_request_check (request, error))
     return FALSE;
+  if (!safeguard_moment_check_unambiguous (safeguard_node_say (root, "from"), NULL, error))
+    {
+      safeguard_request_place (request, "from", error);
+      return FALSE;
+    }
   /* The position at a given time is the same whenever it is asked for. */
   if (request->at.day != 0 && !request->at_is_default)
     request->today = request->at.day;

@@ -59,14 +59,11 @@ take_clock (const char **at, SafeguardTimeOfDay *out)
   return TRUE;
 }
 
+/* A database's export has seconds, so "2025-07-02 22:00-02:00" in a sheet is a range. */
 static SafeguardTimeContext
 find_context (const char *text, gsize time)
 {
-  if (text[time - 1] == 'T')
-    return SAFEGUARD_TIME_AFTER_T;
-
-  return time == strlen ("2025-07-02 ") && text[4] == '-' ? SAFEGUARD_TIME_AFTER_ISO_DATE
-                                                          : SAFEGUARD_TIME_AFTER_ANY;
+  return text[time - 1] == 'T' ? SAFEGUARD_TIME_AFTER_T : SAFEGUARD_TIME_AFTER_ANY;
 }
 
 gboolean

@@ -199,6 +199,46 @@ class OtherNamesTest(Case):
         self.assertEqual(caught.exception.code, 'duplicate-event')
 
 
+class NightRangeTest(Case):
+    def test_a_time_that_may_be_a_range_is_rejected(self):
+        for fields, path in (({'at': '2026-07-02 22:00-02:00'}, 'at'), ({'at': '2026-07-02 22:00-02'}, 'at'),
+                             ({'at': '2026-07-02 05:00-05:00'}, 'at'), ({'at': '2026-07-02 22:00-00:00'}, 'at'),
+                             ({'at': '2026-07-02', 'time': '22:00-02:00'}, 'time')):
+            record = AREA.create('concern')
+            with self.subTest(fields), self.assertRaises(safeguard.Error) as caught:
+                record.add('facts', immediate_danger=True, **fields)
+            error = caught.exception
+            self.assertEqual((error.code, error.path, record.revision), ('impossible-time', path, 0))
+            self.assertIn('one time', error.remedy)
+            self.assertIsNotNone(error.danger)
+
+    def test_a_fields_date_and_a_timescales_start_are_checked_too(self):
+        with self.assertRaises(safeguard.Error) as caught:
+            AREA.create('incident').add('action-agreed', what='Write the plan', due='2026-10-02 22:00-02:00')
+        self.assertEqual((caught.exception.code, caught.exception.path), ('impossible-time', 'due'))
+        with self.assertRaises(safeguard.Error) as caught:
+            safeguard.Door().answer({'safeguard-request': 1, 'verb': 'due', 'policy': 'england',
+                                     'clock': 'rapid review', 'from': '2026-07-02 22:00-02:00'})
+        self.assertEqual(caught.exception.code, 'impossible-time')
+
+    def test_clear_offsets_and_ranges_are_accepted(self):
+        for typed, stored in (('2026-07-02T22:00-02:00', '03T01:00'), ('2026-07-02 22:00:00-02', '03T01:00'),
+                              ('2026-07-02 22:00:00-02:00', '03T01:00'), ('2026-07-02 22:00-0200', '03T01:00'),
+                              ('2026-07-02 22:00+02:00', '02T21:00'), ('2026-07-02 22:00 to 02:00', '02T22:00'),
+                              ('2026-07-02 22:00 - 02:00', '02T22:00'), ('2026-07-02 04:59-05:00', '02T04:59'),
+                              ('02/07/2026 22:00-02:00', '02T22:00')):
+            record = AREA.create('concern')
+            record.add('child-seen', at=typed)
+            self.assertEqual(list_stored(record)[-1]['at'][8:16], stored, typed)
+
+    def test_a_stored_one_keeps_its_offset(self):
+        event = {'id': 'seen', 'type': 'child-seen', 'at': '2026-07-02 22:00-02:00'}
+        record = AREA.load({**json.loads(AREA.create('concern').to_json()), 'events': [event]})
+        record.correct('seen', 'Wrong agency', by='police')
+        self.assertEqual(list_stored(record)[-1]['at'][:16], '2026-07-03T01:00')
+        self.assertTrue(record.evaluate().summary.headline)
+
+
 class MotionsTest(Case):
     def vote_twice(self, words, first, second):
         meeting = AREA.create('meeting')
