@@ -57,21 +57,35 @@ read_chain (const void *book, GBytes *from, guint sector, GBytes *small_table)
   return g_byte_array_free_to_bytes (out);
 }
 
+/* @name is in UTF-16, and has @size bytes with its NUL. Returns NULL if there is no such stream. */
 static GBytes *
-read_records (const void *book, GBytes *file)
+read_stream (const void *book, GBytes *file, const char *name, gsize size)
 {
-  static const char name[] = "W\0o\0r\0k\0b\0o\0o\0k\0\0";
   g_autoptr (GBytes) directory = read_chain (book, file, get (file, 48, 4), NULL);
   g_autoptr (GBytes) small_table = read_chain (book, file, get (file, 60, 4), NULL);
   g_autoptr (GBytes) small = read_chain (book, file, get (directory, 116, 4), NULL);
 
   for (gsize at = 0; at + 128 <= g_bytes_get_size (directory); at += 128)
-    if (memcmp ((const char *)g_bytes_get_data (directory, NULL) + at, name, sizeof name) == 0)
+    if (memcmp ((const char *)g_bytes_get_data (directory, NULL) + at, name, size) == 0)
       return get (directory, at + 120, 4) < 4096
                  ? read_chain (book, small, get (directory, at + 116, 4), small_table)
                  : read_chain (book, file, get (directory, at + 116, 4), NULL);
 
-  return g_bytes_new (NULL, 0);
+  return NULL;
+}
+
+/* Excel 95's stream has another name. Its formats differ, but it hides rows in the same way. */
+static GBytes *
+read_records (const void *book, GBytes *file, gboolean *is_excel_95)
+{
+  static const char name[] = "W\0o\0r\0k\0b\0o\0o\0k\0\0", old_name[] = "B\0o\0o\0k\0\0";
+  GBytes *records = read_stream (book, file, name, sizeof name);
+
+  *is_excel_95 = records == NULL;
+  if (records == NULL)
+    records = read_stream (book, file, old_name, sizeof old_name);
+
+  return records != NULL ? records : g_bytes_new (NULL, 0);
 }
 
 static const char *
@@ -115,7 +129,8 @@ safeguard_xls_read_types (const void *book, GBytes *bytes, GStringChunk *texts, 
 {
   static const char *const built_in[] = {[2] = "0.00", [9] = "0%", [10] = "0.00%", [17] = "mmm-yy"};
   GHashTable *types = g_hash_table_new_full (g_int64_hash, g_int64_equal, g_free, NULL);
-  g_autoptr (GBytes) records = read_records (book, bytes);
+  gboolean is_excel_95;
+  g_autoptr (GBytes) records = read_records (book, bytes, &is_excel_95);
   g_autoptr (GHashTable) formats = g_hash_table_new (NULL, NULL);
   g_autoptr (GPtrArray) styles = g_ptr_array_new ();
   guint n_sheets = 0;
@@ -136,6 +151,8 @@ safeguard_xls_read_types (const void *book, GBytes *bytes, GStringChunk *texts, 
           = n_sheets > 0 && n_sheets <= displays->len ? displays->pdata[n_sheets - 1] : NULL;
 
       read_hidden (records, at, displays, display);
+      if (is_excel_95)
+        continue;
       if (kind == FORMAT)
         g_hash_table_insert (formats, GUINT_TO_POINTER (first),
                              (gpointer)read_format (records, at, texts));

@@ -450,6 +450,47 @@ class OldWorkbookTest(unittest.TestCase):
             answer = year(files('Finance 2026-27', rows, shown))
             self.assertEqual('fund' in answer['provisional_tables'], is_provisional, shown)
 
+    @unittest.skipUnless(os.environ['READS_XLS'] == 'true', 'this build has no FreeXL')
+    def test_hidden_money_in_xls_waits_for_one_answer(self):
+        def ledger(is_hidden):
+            book = xlwt.Workbook()
+            sheet = book.add_sheet('Ledger')
+            for r, row in enumerate([['Date', 'Details', 'Income', 'Expenditure'], ['10/04/2026', 'Police', 900, ''],
+                                     ['28/04/2026', 'Staffing', '', 500], ['28/05/2026', 'Training', '', 40]]):
+                for c, value in enumerate(row):
+                    sheet.write(r, c, value)
+            sheet.row(2).hidden = is_hidden
+            return to_bytes(book)
+
+        def read(files):
+            answer = year(files)
+            spent = next(row['pence'] for row in answer['tables']['fund']['rows'] if row['part'] == 'All spending')
+            return spent, 'fund' in answer['provisional_tables'], [one['lines'] for one in answer['questions']]
+
+        self.assertEqual(read({'old.xls': ledger(False)}), (54000, False, []))
+        # Excel 95 has another name for the workbook's stream. The name's length follows its 64 bytes.
+        new, old = (name.encode('utf-16-le').ljust(64, b'\0') + bytes([2 * len(name) + 2])
+                    for name in ('Workbook', 'Book'))
+        self.assertIn(new, ledger(True))
+        for content in ledger(True), ledger(True).replace(new, old):
+            _, is_provisional, [lines] = read({'old.xls': content})
+            self.assertTrue(is_provisional)
+            for line, spent in zip(lines, (54000, 4000), strict=True):
+                self.assertEqual(read({'old.xls': content, 'safeguard-year.txt': line}), (spent, False, []))
+
+    @unittest.skipUnless(os.environ['READS_XLS'] == 'true', 'this build has no FreeXL')
+    def test_a_hidden_sheet_in_xls_is_left_out(self):
+        book = xlwt.Workbook()
+        for name, rows in ('Actions', actions(2)), ('Earlier', [HEADINGS, ['B1', TASKS[4], 'Police', PAST, 'Open']]):
+            sheet = book.add_sheet(name)
+            for r, row in enumerate(rows):
+                for c, value in enumerate(row):
+                    sheet.write(r, c, value)
+        self.assertEqual(overdue({'old.xls': book}), ['A1', 'A2', 'B1'])
+        sheet.visibility = 1
+        self.assertEqual(overdue({'old.xls': book}), ['A1', 'A2'])
+        self.assertIn('Earlier', summary(year({'old.xls': book})))
+
     def test_booleans_and_months_are_read_as_in_csv(self):
         book = workbook([HEADINGS[:4] + ['Completed'], ['A1', TASKS[0], 'Police', PAST, True],
                          ['A2', TASKS[1], 'Police', PAST, False],

@@ -262,6 +262,16 @@ safeguard_office_add_packed_sheet (SafeguardOffice *self,
   return sheet;
 }
 
+static void
+omit_hidden_sheet (SafeguardOffice *self, const char *file, const SafeguardSheet *sheet)
+{
+  /* The blank workbook keeps its drop-down lists on a hidden sheet of this name. */
+  if (strcmp (sheet->name, "Choices") != 0)
+    safeguard_office_omit (self,
+                           (SafeguardCellPlace){file, safeguard_office_keep (self, sheet->name)},
+                           FALSE, "this sheet is hidden, so it is left out");
+}
+
 static gboolean
 add_workbook (SafeguardOffice *self, const char *name, GBytes *bytes, GError **error)
 {
@@ -282,9 +292,7 @@ add_workbook (SafeguardOffice *self, const char *name, GBytes *bytes, GError **e
 
       if (sheet->is_hidden)
         {
-          /* The blank workbook keeps its drop-down lists on a hidden sheet of this name. */
-          if (strcmp (sheet->name, "Choices") != 0)
-            safeguard_office_omit (self, at, FALSE, "this sheet is hidden, so it is left out");
+          omit_hidden_sheet (self, name, sheet);
           continue;
         }
       if (sheet->display == NULL)
@@ -320,10 +328,18 @@ add_old_workbook (SafeguardOffice *self, const char *name, GBytes *bytes, GError
 
   if (sheets == NULL)
     return FALSE;
-  add_packed_sheets (self, name, sheets);
+
+  g_autoptr (GPtrArray) visible = g_ptr_array_new ();
+
+  for (guint i = 0; i < sheets->len; i++)
+    if (((const SafeguardSheet *)sheets->pdata[i])->display->is_hidden)
+      omit_hidden_sheet (self, name, sheets->pdata[i]);
+    else
+      g_ptr_array_add (visible, sheets->pdata[i]);
+  add_packed_sheets (self, name, visible);
   safeguard_office_omit (
       self, (SafeguardCellPlace){name}, FALSE,
-      "only its values are read. Formulas, colours and merged, hidden or struck-out cells "
+      "only its values are read. Formulas, colours and merged or struck-out cells "
       "cannot be seen in an .xls file. If it has any, save it as .xlsx");
 
   return TRUE;
