@@ -101,8 +101,8 @@ def draw_index(area: Area, db: sqlite3.Connection) -> str:
             f'<label>Reference (do not use a name)<input name="id" required></label>{kinds}</form>')
 
 
-def save(db: sqlite3.Connection, record: AreaRecord, form: Values) -> bool:
-    """Applies a form. Returns False if the record has changed since the form was drawn."""
+def save(db: sqlite3.Connection, record: AreaRecord, loaded: str, form: Values) -> bool:
+    """Applies a form. Returns False if the record has changed since the form was drawn, or since it was `loaded`."""
     fields = {name: value for name, value in form.items() if not name.startswith('_')}
     if form['_action'] in links.BUTTONS:
         links.apply(db, record, form['_action'], form['_source'], form['_value'])
@@ -115,8 +115,8 @@ def save(db: sqlite3.Connection, record: AreaRecord, form: Values) -> bool:
     with db:
         if form['_action'] == 'erase':  # The nightly job's copy of the result may have the erased text.
             db.execute('DELETE FROM briefs WHERE id = ?', (record.id,))
-        if db.execute('UPDATE records SET text = ?, revision = ? WHERE id = ? AND revision = ?',
-                      (record.to_json(), record.revision, record.id, form['_revision'])).rowcount == 1:
+        if db.execute('UPDATE records SET text = ?, revision = ? WHERE id = ? AND revision = ? AND text = ?',
+                      (record.to_json(), record.revision, record.id, form['_revision'], loaded)).rowcount == 1:
             return True
         db.rollback()
         return False
@@ -139,7 +139,7 @@ def respond(area: Area, db: sqlite3.Connection, query: Values, form: Values) -> 
     if not form:
         return 200, '', draw_record(db, record, {})
     try:
-        if save(db, changed, form):
+        if save(db, changed, row[0], form):
             return 303, '', address(id)
     except Error as error:
         return 422, f'{error}\nYour change was not saved.', draw_record(db, record, form)

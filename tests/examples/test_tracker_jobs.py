@@ -2,6 +2,8 @@
 """A record's life in examples/tracker."""
 import importlib
 import json
+import re
+import sqlite3
 import subprocess
 import sys
 import tempfile
@@ -18,6 +20,41 @@ LEEDS = Area.open('leeds', now=NOW)
 INCIDENT = [{'type': 'authority-aware', 'at': '2026-12-21'},
             {'type': 'facts', 'at': '2026-12-21', 'child-seriously-harmed': 'yes', 'in-area': 'yes',
              'abuse-or-neglect-known-or-suspected': 'yes'}]
+
+
+class TwoWritersTest(unittest.TestCase):
+    """One writer changes the worker, which adds no event, while another has the record loaded."""
+
+    def check(self, db, save):
+        def read():
+            return db.execute('SELECT text FROM records').fetchone()[0]
+
+        text = LEEDS.create('concern', 'c-1').to_json()
+        db.execute('INSERT INTO records VALUES (?, ?, ?)', ('c-1', text, 0))
+        db.commit()
+        first, second = LEEDS.load(text), LEEDS.load(text)
+        first.set_extra('x-worker', 'w-2')
+        # Another program may lay the text out differently.
+        db.execute('UPDATE records SET text = ?', (json.dumps(json.loads(first.to_json()), indent=1),))
+        db.commit()
+        self.assertFalse(save(second, text))
+        self.assertTrue(save(LEEDS.load(read()), read()))
+        self.assertEqual((LEEDS.load(read()).find_extra('x-worker'), LEEDS.load(read()).revision), ('w-2', 1))
+
+    def setUp(self):
+        self.db = sqlite3.connect(':memory:')
+        self.addCleanup(self.db.close)
+        self.db.execute('CREATE TABLE records (id TEXT PRIMARY KEY, text TEXT, revision INTEGER)')
+
+    def test_the_guide(self):
+        guide = (FOLDER.parents[1] / 'doc' / 'tracker.md').read_text(encoding='utf-8')
+        names = {'db': self.db}
+        exec(re.search(r'^def save\(.*?\n\n', guide, re.S | re.M)[0], names)
+        self.check(self.db, lambda record, loaded: record.add('child-seen') and names['save'](record, loaded))
+
+    def test_the_example(self):
+        form = {'_action': 'add', '_target': 'child-seen', '_revision': 0}
+        self.check(self.db, lambda record, loaded: tracker.save(self.db, record, loaded, form))
 
 
 class JobsTest(unittest.TestCase):
