@@ -9,9 +9,8 @@
 SQLITE_EXTENSION_INIT3
 SQLITE_EXTENSION_INIT1
 
-/* The functions use only their arguments and the packs that come with the library. They read no
- * clock, environment variable or user's folder, so the same arguments give the same answer in an
- * index, in a generated column and next year. */
+/* The functions use only their arguments and the packs, which are read once for each connection.
+ * They read no clock, so they can be in an index or a generated column. */
 
 #define DETERMINISTIC (SQLITE_UTF8 | SQLITE_DETERMINISTIC | SQLITE_INNOCUOUS)
 
@@ -237,7 +236,7 @@ sqlite3_safeguard_init (sqlite3 *database, char **message, const sqlite3_api_rou
 
   SQLITE_EXTENSION_INIT2 (api);
 
-  g_autoptr (SafeguardCatalogue) catalogue = safeguard_catalogue_new_bundled (&error);
+  g_autoptr (SafeguardCatalogue) catalogue = safeguard_catalogue_new (NULL, &error);
 
   if (catalogue == NULL)
     {

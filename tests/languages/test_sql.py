@@ -5,6 +5,8 @@ import json
 import os
 import sqlite3
 import subprocess
+import sys
+import tempfile
 import unittest
 
 import cluster
@@ -53,6 +55,29 @@ TABLE_TO_BACK_UP = f"""
       error text GENERATED ALWAYS AS (safeguard_error(request)) STORED);
     INSERT INTO incidents VALUES ('2026-11-04', '{CONCERN % 'signficant-harm'}'), ('2026-12-22', NULL);
     CREATE INDEX fifth_day ON incidents (safeguard_working_days(notified::date, 5));"""
+
+# Each connection is asked after an overlay is installed, changed and damaged. 4 November 2026 is a Wednesday.
+THREE_CONNECTIONS = """
+import os, pathlib, sqlite3
+overlay = pathlib.Path(os.environ['XDG_DATA_HOME'], 'safeguard', 'packs', 'ours.yaml')
+overlay.parent.mkdir(parents=True)
+connections = []
+for days in None, 10, 5, '[':
+    if days:
+        overlay.write_text('safeguard-pack: 1\\nid: ours\\ntitle: Ours\\noverlays: leeds\\n'
+                           'in-force: {from: 2026-04-01}\\n'
+                           f'timescales: {{rapid-review: {{name: Rapid review, limit: {days} working days, '
+                           'starts: notification-sent, met-by: rapid-review-sent}}')
+    database = sqlite3.connect(':memory:')
+    database.enable_load_extension(True)
+    try:
+        database.load_extension(os.environ['SAFEGUARD_SQLITE'])
+        connections.append(database)
+    except sqlite3.OperationalError as error:
+        print('ours.yaml' in str(error))
+for database in connections:
+    print(*database.execute("SELECT safeguard_due('leeds', 'rapid review', '2026-11-04')").fetchone())
+"""
 
 
 class SqliteTest(unittest.TestCase):
@@ -103,6 +128,13 @@ class SqliteTest(unittest.TestCase):
                   'x-safeguard-overlays': ['ours'], 'events': []}
         request = json.dumps({'safeguard-request': 1, 'verb': 'diary', 'at': '2026-12-01', 'inputs': [record]})
         self.assertEqual(self.value("SELECT json_extract(safeguard(?), '$.warnings[0].record_id')", request), 'c-1')
+
+    def test_each_connection_reads_the_installed_overlays_once(self):
+        with tempfile.TemporaryDirectory() as folder:
+            done = subprocess.run([sys.executable, '-c', THREE_CONNECTIONS],
+                                  env={**os.environ, 'XDG_DATA_HOME': folder},
+                                  capture_output=True, text=True, check=False)
+        self.assertEqual(done.stdout.split(), ['True', '2026-11-25', '2026-11-18', '2026-11-11'], done.stderr)
 
     def test_an_index(self):
         """Only what gives the same answer for ever may stand in one."""
