@@ -29,6 +29,7 @@ REFUSED = [
     ('unknown-fact', f"SELECT safeguard('{CONCERN % 'signficant-harm'}')"),
     ('unknown-area', "SELECT safeguard_due('Ärea \"é\" 😀', 'rapid review', '2019-10-09')"),
     ('unknown-timescale', "SELECT safeguard_due('stockport', '', '2019-10-09')"),
+    ('impossible-date', "SELECT safeguard_due('leeds', 'rapid review', 'today')"),
     ('out-of-range', "SELECT safeguard_working_days('2019-12-20', 2147483647)"),
 ]
 # What either answers, as text.
@@ -42,6 +43,11 @@ ANSWERED = [
     ("SELECT safeguard_due_notice('hull', 'rapid review', '2026-01-05') LIKE '%does not include%'", True),
     ("SELECT safeguard_due_notice('stockport', 'rapid review', '2019-10-09')", None),
     ("SELECT safeguard_due('england', 'strategy discussion', '2019-10-09')", None),
+    # Each is late on 1 July in London. The 15th working day after it is 22 July.
+    ("SELECT safeguard_due('leeds', 'rapid review', 'Wed Jul 01 2026 23:30:00 GMT+0100')", '2026-07-22'),
+    ("SELECT safeguard_due('leeds', 'rapid review', '2026-07-01 23:30 UTC+01:00')", '2026-07-22'),
+    ("SELECT safeguard_due('leeds', 'rapid review', '2026-07-01 23:30 GMT+1')", '2026-07-22'),
+    ("SELECT safeguard_due('leeds', 'rapid review', '2026-07-01 23:30 UTC')", '2026-07-23'),
     ("SELECT safeguard_due('stockport', 'rapid review', NULL)", None),
     ('SELECT safeguard(NULL)', None),
     (f"SELECT safeguard_error('{CONCERN % 'significant-harm'}')", None),
@@ -191,13 +197,22 @@ class PostgresqlTest(unittest.TestCase):
     def test_a_time_keeps_its_zone(self):
         """Each is 1 July in London. The 15th working day after it is 22 July, and the first is 2 July."""
         texts = ["'2026-06-30T23:00:00.000+00:00'", "'2026-07-02 05:00+09'", "'2026-06-30 23:30 UTC'",
-                 "'2026-07-01 23:30'", "'01/07/2026'", "'2026-06-30T23:00Z'::varchar"]
+                 "'2026-07-01 23:30'", "'01/07/2026'", "'2026-06-30T23:00Z'::varchar",
+                 "'Wed Jul 01 2026 23:30:00 GMT+0100'", "'2026-07-01 23:30 UTC+01:00'"]
         others = ["timestamptz '2026-06-30 23:00Z'", "timestamp '2026-07-01 23:30'", "date '2026-07-01'"]
         for zone in ('UTC', 'Asia/Tokyo', 'America/New_York'):
             found = self.psql(script=f"SET timezone = '{zone}'; SET datestyle = 'ISO, MDY';" + ''.join(
                 [*(f"SELECT safeguard_due('leeds', 'rapid review', {one});" for one in texts + others),
                  *(f'SELECT safeguard_working_days({one}, 1);' for one in texts)]))
             self.assertEqual(found, (['2026-07-22'] * len(texts + others) + ['2026-07-02'] * len(texts), ''), zone)
+
+    def test_text_in_postgresqls_own_formats_keeps_its_time(self):
+        texts = ('2026-07-01', '2026-07-01 00:00:00', '2026-06-30T23:00:00.000Z', '2026-07-01 00:01',
+                 '2026-07-01 14:30:15.123456+01', '2026-12-01 14:30:00-05')
+        found, errors = self.psql(script="SET timezone = 'Europe/London';" + ''.join(
+            f"SELECT safeguard_london_time('{text}') = date_trunc('second', timestamptz '{text}'::timestamp);"
+            for text in texts))
+        self.assertEqual((found, errors), (['t'] * len(texts), ''))
 
     def test_every_type_of_time_can_be_in_a_generated_column(self):
         for type in ('text', 'date', 'timestamp', 'timestamptz'):
