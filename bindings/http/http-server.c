@@ -76,7 +76,8 @@ typedef struct
   gsize n_discarded;
   gint64 started, stop_at;
   MHD_socket socket;
-  HttpReply reply; /* has a body once the request is rejected or answered */
+  gboolean can_probe, is_probed; /* see has_hung_up() */
+  HttpReply reply;               /* has a body once the request is rejected or answered */
 } Request;
 
 static int is_stopping; /* atomic */
@@ -436,16 +437,30 @@ choose_workers (const Server *self, const Request *request)
   return is_one_record && request->body->len <= MAX_QUICK_BYTES ? NULL : self->workers;
 }
 
-/* libmicrohttpd does not watch a suspended connection. Its sockets never block. */
+/* libmicrohttpd does not watch a suspended connection. Its sockets never block.
+ *
+ * A client that has only finished sending looks the same as one that has gone. So it is sent an
+ * interim reply, which it must skip. If it has gone, its computer resets the connection. */
 static gboolean
-has_hung_up (MHD_socket socket)
+has_hung_up (Request *request)
 {
 #ifdef POLLRDHUP
-  return poll (&(struct pollfd){socket, POLLRDHUP, 0}, 1, 0) > 0;
+  static const char probe[] = "HTTP/1.1 100 Continue\r\n\r\n";
+  struct pollfd state = {request->socket, POLLRDHUP | POLLOUT, 0};
+
+  if (poll (&state, 1, 0) <= 0 || (state.revents & ~POLLOUT) == 0)
+    return FALSE;
+  if (!request->can_probe || (state.revents & (POLLERR | POLLHUP)) != 0)
+    return TRUE;
+  if (request->is_probed || (state.revents & POLLOUT) == 0)
+    return FALSE;
+  request->is_probed = TRUE;
+
+  return send (request->socket, probe, strlen (probe), 0) != (gssize)strlen (probe);
 #else
   char byte;
 
-  return recv (socket, &byte, 1, MSG_PEEK) == 0;
+  return recv (request->socket, &byte, 1, MSG_PEEK) == 0;
 #endif
 }
 
@@ -470,9 +485,14 @@ is_late (const Request *request)
 static void
 reject_stopped (Request *request)
 {
-  http_reject (&request->reply, 503, "stopped",
-               "The request was not finished in time, and was not checked for danger. Try again, "
-               "or send less at a time. If a child is in danger, call 999.");
+  http_reject (
+      &request->reply, 503, "stopped",
+      is_late (request)
+          ? "The request was not finished in time, and was not checked for danger. Try again, "
+            "or send less at a time. If a child is in danger, call 999."
+          : "The request was stopped because the client closed its side of the connection, and was "
+            "not checked for danger. "
+            "Keep the connection open until the reply arrives. If a child is in danger, call 999.");
 }
 
 /* Replies at once, whether the request is still in the queue or a worker has begun it. */
@@ -486,7 +506,7 @@ stop_requests (Server *self)
   lock (self);
   g_hash_table_iter_init (&iter, self->pending);
   while (g_hash_table_iter_next (&iter, &key, NULL))
-    if (is_late (key) || has_hung_up (((Request *)key)->socket))
+    if (is_late (key) || has_hung_up (key))
       {
         g_ptr_array_add (stopped, key);
         g_hash_table_iter_remove (&iter);
@@ -607,6 +627,9 @@ on_request (void *server,
         reject_stopped (request);
       else
         {
+          /* HTTP/1.0 has no interim replies, and only libmicrohttpd can write with TLS. */
+          request->can_probe
+              = self->settings->certificate == NULL && g_str_equal (version, MHD_HTTP_VERSION_1_1);
           give_to_workers (self, workers, link, request);
           return MHD_YES;
         }

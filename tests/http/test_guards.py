@@ -155,6 +155,27 @@ class GuardsTest(unittest.TestCase):
         self.assertIn('/v1/records/evaluate 503', server.log)
         self.assertEqual(server.log.count('/v1/due 200'), 1)
 
+    def send_and_half_close(self, server, version, n_records):
+        """The list takes long enough for the server to see that the client has finished sending."""
+        slow = make_slow_list()
+        body = json.dumps({**slow, 'records': slow['records'][:n_records]}).encode()
+        link = self.enterContext(socket.create_connection(('127.0.0.1', server.port), TIMEOUT))
+        link.sendall(HEAD.replace(b'records/create HTTP/1.1', b'due HTTP/' + version)
+                     + b'Content-Length: %d\r\n\r\n' % len(body) + body)
+        link.shutdown(socket.SHUT_WR)
+        return receive(link)
+
+    def test_a_client_that_has_only_finished_sending_gets_its_answer(self):
+        with Server() as server:
+            reply = self.send_and_half_close(server, b'1.1', 100)
+            self.assertEqual((reply.status, reply.json['incomplete']), (200, False))
+
+    def test_an_old_client_that_closes_its_side_is_told_the_true_cause(self):
+        with Server() as server:
+            reply = self.send_and_half_close(server, b'1.0', 1000)
+            self.check(reply, 503, 'stopped')
+            self.assertIn('closed its side', reply.json['detail'])
+
     def test_long_records_delay_no_new_report(self):
         cycle = [{'type': 'facts', 'neglect': 'yes'}, {'type': 'referral-received'}, {'type': 'case-closed'}]
         events = [{**event, 'at': f'{2018 + n // 48}-{1 + n // 4 % 12:02}-{1 + n % 4 * 7:02}'}
