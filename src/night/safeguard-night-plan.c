@@ -157,6 +157,21 @@ is_accepted (const SafeguardNight *self, const char *id)
   return self->options->accepted != NULL && g_strv_contains (self->options->accepted, id);
 }
 
+/* Whether a new record has as many rows as the omitted record @id, and any danger that it has. */
+static gboolean
+is_replaced (const SafeguardNight *self, const char *id)
+{
+  const SafeguardPlannedRecord *old = g_hash_table_lookup (self->by_id, id);
+
+  if (old == NULL || old->new_id == NULL)
+    return FALSE;
+
+  const SafeguardPlannedRecord *successor = g_hash_table_lookup (self->by_id, old->new_id);
+  const SafeguardSourceRecord *given = g_hash_table_lookup (self->source.by_id, old->new_id);
+
+  return given->n_rows >= old->n_rows && (successor->in_danger || !old->in_danger);
+}
+
 static SafeguardMissingRows
 decide_missing (const SafeguardNight *self, const char *id)
 {
@@ -166,7 +181,10 @@ decide_missing (const SafeguardNight *self, const char *id)
   if (self->source.strays->len > 0 || self->source.faults->len > 0)
     return SAFEGUARD_MISSING_KEPT;
 
-  return self->is_released ? SAFEGUARD_MISSING_EXPECTED : SAFEGUARD_MISSING_USUAL;
+  if (!self->is_released)
+    return SAFEGUARD_MISSING_USUAL;
+
+  return is_replaced (self, id) ? SAFEGUARD_MISSING_RETRACTED : SAFEGUARD_MISSING_EXPECTED;
 }
 
 static SafeguardTable *

@@ -185,10 +185,13 @@ static gboolean
 run (SafeguardNight *self, GError **error)
 {
   g_autoptr (SafeguardHeldFile) lock = NULL;
+  g_autoptr (GError) lock_error = NULL;
 
-  if (safeguard_kind_find (self->options->kind, error) == NULL
-      || (!self->options->is_dry_run && has_state_folder (self) && !take_lock (self, &lock, error)))
+  if (safeguard_kind_find (self->options->kind, error) == NULL)
     return FALSE;
+  /* Without the lock, the night is still planned, so that the error reports any danger. */
+  if (!self->options->is_dry_run && has_state_folder (self))
+    take_lock (self, &lock, &lock_error);
   read_state (self);
   if (!read_source (self, &lock, error))
     return FALSE;
@@ -197,6 +200,11 @@ run (SafeguardNight *self, GError **error)
 
   self->is_released &= unknown == NULL;
   safeguard_night_plan (self);
+  if (lock_error != NULL)
+    {
+      g_propagate_error (error, g_steal_pointer (&lock_error));
+      return FALSE;
+    }
   if (!self->is_released)
     safeguard_night_judge (self);
   if (unknown == NULL && self->reasons->len == 0)

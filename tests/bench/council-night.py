@@ -68,13 +68,13 @@ def measure(count, has_times):
     with tempfile.TemporaryDirectory() as folder:
         sync = 'sync', f'{folder}/rows.csv', f'{folder}/cases', '--area', 'leeds', '--kind', 'concern'
         write(sync[1], count, has_times, False)
-        first, _ = run(*sync, '--live-from', str(TODAY))
+        first, first_memory = run(*sync, '--live-from', str(TODAY))
         write(sync[1], count, has_times, True)
         night, memory = run(*sync)
         listing, _ = run('show', sync[2])
     print(f'{count:,} records with {"times" if has_times else "only dates"}: the list takes {listing:.1f} s. The night '
           f'takes {night / listing:.1f} times as long, in {memory:.0f} MB, '
-          f'and the first load {first / listing:.1f} times')
+          f'and the first load {first / listing:.1f} times, in {first_memory:.0f} MB', flush=True)
 
 
 for size in map(int, sys.argv[2:] or (5000, 50000)):

@@ -161,11 +161,15 @@ class Limits(NightTest):
         respelt = [row.replace(',0-', ',new-') for row in make_rows(1, '421')]
         report = self.hold(make_file(respelt + others))
         self.assertIn('ids-changed', report['why'])
-        # The old record has work for a child, so it also needs its own `--accept`.
-        self.assertEqual(self.sync(None, '--accept', report['accept'], status=1)['retracted'], 0)
-        self.assertEqual(self.sync(None, '--accept', '004210')['retracted'], 10)
+        self.assertEqual(self.sync(None, '--accept', report['accept'])['retracted'], 10)
         self.assertEqual((self.read_rows('004210'), len(self.read_rows('4210'))), ({}, 10))
         self.assertEqual(self.sync(None)['omitted'], [])
+
+    def test_a_new_id_does_not_replace_a_record_that_has_more(self):
+        self.sync(make_file([*make_rows(2, 'c0'), DANGER.replace('c1', 'c01')]))
+        code = self.hold(make_file([*make_rows(2)[1:], make_row('c1', 'y', 'child-seen', '2026-12-07')]))['accept']
+        report = self.sync(None, '--accept', code, status=1)
+        self.assertEqual((report['retracted'], report['in_danger']), (0, ['c01']))
 
     def test_a_few_children_can_get_new_ids(self):
         rows = self.load(70)
@@ -283,6 +287,42 @@ class HeldNight(NightTest):
         self.assertTrue(self.is_out_of_date())
         self.sync(None)
         self.assertFalse(self.is_out_of_date())
+
+
+class Report(NightTest):
+    def print_report(self, rows):
+        self.file('rows.csv', make_file(rows))
+        return ' '.join(self.text(*self.make_command('--dry-run')).split())
+
+    def test_it_names_a_record_whose_danger_an_amendment_ends(self):
+        rows = make_rows(2)
+        self.sync(make_file([*rows, DANGER]))
+        amended = [*rows, DANGER.replace('yes', 'no')]
+        self.assertRegex(self.print_report(amended), 'danger.* c1')
+        self.assertEqual([self.sync(None)['danger_ended'] for _ in range(2)], [['c1'], []])
+
+    def test_it_names_a_record_whose_deadline_an_amendment_ends(self):
+        self.sync(make_file([make_row('c1', 1, 'became-looked-after', '2026-12-01')]))
+        self.assertIn('c1', self.print_report([make_row('c1', 1, 'child-seen', '2026-12-01')]))
+        self.assertEqual(self.sync(None)['protection_ended'], ['c1'])
+
+    def test_the_first_load_names_danger_that_history_ended(self):
+        self.assertRegex(self.print_report([*make_rows(1), 'old,1,facts,2025-03-03,yes,,',
+                                            make_row('old', 2, 'case-closed', '2025-03-14')]), 'audit old')
+        self.assertEqual([self.sync(None)['history_ended_protection'] for _ in range(2)], [['old'], []])
+
+    def test_a_merged_duplicate_leaves_the_list(self):
+        rows = [make_row('c1', 1, 'referral-received', '2026-12-01'), make_row('c2', 2, 'child-seen', '2026-12-03')]
+        self.sync(make_file(rows))
+        self.assertEqual(self.sync(make_file(rows).replace('c2', 'c1'), '--accept', 'c2')['retracted'], 1)
+        self.assertEqual({row['Record'] for row in self.list_due()}, {'c1'})
+
+    def test_an_error_in_taking_the_lock_reports_danger(self):
+        self.sync(make_file(make_rows(2)))
+        (self.folder / 'cases/.last-night/.lock-leeds-concern').mkdir()
+        self.file('rows.csv', make_file([*make_rows(2), DANGER]))
+        status, _, err = self.run_command(*self.make_command())
+        self.assertEqual((status, '999' in err, '[file-unwritable]' in err), (1, True, True))
 
 
 class Time(NightTest):
