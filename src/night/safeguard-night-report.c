@@ -4,6 +4,12 @@
 
 #include "safeguard-error-parts-private.h"
 
+static gboolean
+is_held (const SafeguardNight *self)
+{
+  return self->reasons->len > 0;
+}
+
 /* --- problems */
 
 void
@@ -71,17 +77,18 @@ write_problems (const SafeguardNight *self, SafeguardJson *json)
                      json);
     }
   for (guint i = 0; i < self->problems->len; i++)
-    write_problem (&g_array_index (self->problems, SafeguardNightProblem, i), json);
+    {
+      const SafeguardNightProblem *problem
+          = &g_array_index (self->problems, SafeguardNightProblem, i);
+
+      /* A held night keeps every row, so there is nothing to decide about one yet. */
+      if (!is_held (self) || !g_str_equal (problem->outcome, "to-decide"))
+        write_problem (problem, json);
+    }
   safeguard_json_end_array (json);
 }
 
 /* --- records */
-
-static gboolean
-is_held (const SafeguardNight *self)
-{
-  return self->reasons->len > 0;
-}
 
 static gboolean
 is_written (const SafeguardNight *self, const SafeguardPlannedRecord *record)
