@@ -192,5 +192,53 @@ class OneChange(unittest.TestCase):
         self.assertIn('still true', ' '.join(record.evaluate().summary.notices))
 
 
+class WrongPupil(unittest.TestCase):
+    WORDS = 'She said that her uncle touches her private parts. She was upset.'
+
+    def confirm(self, kind='concern', **answers):
+        record = create(kind)
+        record.add('facts', at='2027-01-26', age=9)
+        record.add('note', at='2027-01-27', text=self.WORDS)
+        record.add('note-reviewed', {'sexual_abuse': 'confirmed', **answers}, at='2027-01-27', note='e2')
+        return record
+
+    def names_it(self, record):
+        return 'sexual' in record.document('record', 'html').decode().lower()
+
+    def test_the_full_record_drops_the_allegation_once_it_is_rejected(self):
+        for kind in 'concern', 'incident':
+            for name, change in CHANGES.items():
+                with self.subTest(kind=kind, change=name):
+                    record = self.confirm(kind)
+                    change(record)
+                    self.assertTrue(self.names_it(record))
+                    answer(record, 'rejected', 'sexual-abuse')
+                    self.assertFalse(self.names_it(record))
+                    self.assertIn(record.events[-2]['correction-reason'], record.document('record', 'html').decode())
+
+    def test_a_rejection_is_shown_only_while_its_note_is(self):
+        record = self.confirm(sexual_abuse='rejected')
+        self.assertTrue(self.names_it(record))
+        record.retract('e2', 'Wrong pupil')
+        self.assertFalse(self.names_it(record))
+
+    def test_correcting_a_typo_keeps_the_confirmation(self):
+        for kind in 'concern', 'incident':
+            for answers in {}, {'child_told': 'confirmed'}:
+                with self.subTest(kind=kind, answers=answers):
+                    record = self.confirm(kind, **answers)
+                    before = tasks(record)
+                    record.correct('e2', 'Typo', text=self.WORDS.replace('upset', 'very upset'))
+                    self.assertEqual(tasks(record), before)
+
+    def test_new_harm_or_a_rejected_fact_is_checked_again(self):
+        for answer_, words in ('confirmed', ' Her dad punched her.'), ('rejected', ' She cried.'):
+            record = self.confirm(child_told=answer_)
+            self.assertNotIn('note-reviewed', tasks(record))
+            record.correct('e2', 'More', text=self.WORDS + words)
+            self.assertIn('note-reviewed', tasks(record))
+            self.assertNotRegex(record.document('referral', 'html').decode(), 'suggests [^.<]*sexual')
+
+
 if __name__ == '__main__':
     unittest.main()

@@ -6,6 +6,7 @@
 #include "safeguard-history-steal-private.h"
 #include "safeguard-next-step-private.h"
 #include "safeguard-note-review-private.h"
+#include "safeguard-plain-notes-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-step-wording-private.h"
 
@@ -41,7 +42,7 @@ typedef struct
   SafeguardEvent *event;    /* NULL if it was retracted */
   const char *checksum;     /* of its words now */
   const GPtrArray *reviews; /* in the order in which they were entered */
-  GHashTable *set_aside;    /* from a review to the ids of the facts that the rules must not see */
+  GHashTable *set_aside; /* from a review to the names of the fields that the rules must not see */
   Check *check;
 } Note;
 
@@ -140,6 +141,78 @@ read_note (const SafeguardContext *context, const Note *note)
     }
 }
 
+/* Whether two stored readings or suggestions are the same, apart from the words that they quote. */
+static gboolean
+means_the_same (const SafeguardNode *one, const SafeguardNode *other)
+{
+  if (one == NULL || other == NULL || one->kind == SAFEGUARD_NODE_SCALAR
+      || one->kind != other->kind)
+    return safeguard_node_equal (one, other);
+
+  const SafeguardNode *a = one->first, *b = other->first;
+
+  for (; a != NULL && b != NULL; a = a->next, b = b->next)
+    if (g_strcmp0 (a->key, b->key) != 0
+        || (g_strcmp0 (a->key, "words") != 0 && !means_the_same (a, b)))
+      return FALSE;
+
+  return a == b;
+}
+
+/* The checksums of each earlier text that was read just as its note is now. Each has a space and
+ * the note's id after it. (transfer full) */
+static GHashTable *
+list_rewordings (SafeguardHistory *history)
+{
+  const GPtrArray *versions = safeguard_history_get_versions (history);
+  GHashTable *texts = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+
+  for (guint i = 0; i < versions->len; i++)
+    {
+      SafeguardEvent *old = versions->pdata[i];
+      const char *id = safeguard_event_get_id (old);
+      SafeguardEvent *now
+          = safeguard_event_is_note (old) ? safeguard_history_find (history, id) : NULL;
+      const SafeguardNode *reading
+          = now != NULL ? safeguard_event_peek_field (now, "reading") : NULL;
+
+      if (reading == NULL || now == old || safeguard_node_get (reading, "not-read") != NULL
+          || !means_the_same (safeguard_event_peek_field (old, "reading"), reading)
+          || !means_the_same (safeguard_event_peek_field (old, "suggested"),
+                              safeguard_event_peek_field (now, "suggested")))
+        continue;
+
+      g_autofree char *checksum = safeguard_note_get_checksum (old);
+
+      g_hash_table_add (texts, g_strconcat (checksum, " ", id, NULL));
+    }
+
+  return texts;
+}
+
+/* Correcting a typo keeps a confirmation. It never keeps a rejection, because the new words may be
+ * a further report of that fact. A review with no checksum is about the note as it is now. */
+static void
+keep_confirmations (const Note *note, GHashTable *rewordings)
+{
+  for (guint i = 0; i < note->reviews->len; i++)
+    {
+      SafeguardEvent *review = note->reviews->pdata[i];
+      const char *checksum = get_checksum (note, review);
+      g_autofree char *text = g_strconcat (checksum, " ", note->check->note, NULL);
+
+      if (g_str_equal (checksum, note->checksum) || !g_hash_table_contains (rewordings, text))
+        continue;
+
+      gboolean has_rejection = FALSE;
+
+      SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (review, NULL))
+        has_rejection |= safeguard_note_review_says (value, SAFEGUARD_REVIEW_REJECTED);
+      if (!has_rejection && !safeguard_note_review_is_empty (review))
+        set_aside (note, review, SAFEGUARD_FIELD_NOTE_CHECKSUM);
+    }
+}
+
 /* A list of reviews for each note that has one, in the order of their first. (transfer full) */
 static GPtrArray *
 group_reviews (const GPtrArray *events)
@@ -212,6 +285,7 @@ safeguard_confirmations_read (SafeguardResult *result)
 
   g_autoptr (GPtrArray) groups = group_reviews (safeguard_history_get_events (history));
   g_autoptr (GHashTable) retracted = list_retracted (history);
+  g_autoptr (GHashTable) rewordings = list_rewordings (history);
   g_autoptr (GHashTable) set_aside
       = g_hash_table_new_full (NULL, NULL, NULL, (GDestroyNotify)g_ptr_array_unref);
   GPtrArray *checks = g_ptr_array_new_with_free_func (free_check);
@@ -228,8 +302,10 @@ safeguard_confirmations_read (SafeguardResult *result)
 
       g_autofree char *checksum = safeguard_note_review_make_checksum (event);
       Check check = {.note = id, .is_retracted = event == NULL, .open = g_ptr_array_new ()};
+      const Note note = {event, checksum, reviews, set_aside, &check};
 
-      read_note (&result->context, &(Note){event, checksum, reviews, set_aside, &check});
+      keep_confirmations (&note, rewordings);
+      read_note (&result->context, &note);
       if (check.confirmation == NULL)
         {
           g_ptr_array_unref (check.open);

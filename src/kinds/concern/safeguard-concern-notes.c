@@ -131,7 +131,8 @@ safeguard_concern_review_note (SafeguardConcernFile *file, SafeguardConcernEntry
   g_autofree char *checksum = safeguard_note_get_checksum (worry->entry->entry.event);
   gboolean is_empty = TRUE;
 
-  /* A review says nothing about words that a correction has added since. */
+  /* A review says nothing about words that a correction has added since. But a fact that it
+   * confirmed is not only suggested. */
   gboolean is_current = read == NULL || g_str_equal (read, checksum);
 
   SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (review, NULL))
@@ -139,7 +140,9 @@ safeguard_concern_review_note (SafeguardConcernFile *file, SafeguardConcernEntry
         || safeguard_note_review_says (value, SAFEGUARD_REVIEW_REJECTED)
         || safeguard_note_review_says (value, SAFEGUARD_REVIEW_UNSURE))
       {
-        if (is_current)
+        if (is_current
+            || (safeguard_note_review_says (value, SAFEGUARD_REVIEW_CONFIRMED)
+                && safeguard_notes_find (worry->details.notes, value->key) != NULL))
           set_answer (file, worry, value);
         if (!safeguard_note_review_says (value, SAFEGUARD_REVIEW_CONFIRMED))
           undo_confirmation (file, worry, value->key);
