@@ -35,6 +35,7 @@ INCIDENTS = [
     (f'{NO_REVIEW}; panel-answered outcome=more-information', None),
     (f'{LOCAL}; local-review-commissioned; information-requested; action-agreed; put-on-hold', None),
     (f'{LOCAL}; facts child-died happened-again', None),
+    (f'{NO_REVIEW}; facts child=B child-seriously-harmed', None),
 ]
 
 DISPUTE_KINDS = ('between-practitioners', 'between-partners', 'allegation-against-staff', 'whether-to-notify',

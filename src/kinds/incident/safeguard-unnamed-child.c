@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-unnamed-child-private.h"
+
+#include "safeguard-incident-children-private.h"
+#include "safeguard-incident-details-private.h"
+#include "safeguard-step-done-private.h"
+
+static constexpr char STEP[] = "identify-child";
+
+static gboolean
+describes_unnamed_child (SafeguardEvent *details)
+{
+  for (const char *const *field = safeguard_child_detail_fields; *field != NULL; field++)
+    if (safeguard_event_peek_particular (details, *field) != NULL)
+      return safeguard_event_peek_particular (details, SAFEGUARD_FIELD_CHILD) == NULL;
+
+  return FALSE;
+}
+
+/* The first entry with no id, if those entries count as a child of their own. */
+static SafeguardEvent *
+find_unnamed_facts (SafeguardResult *result)
+{
+  const SafeguardChild *child;
+
+  for (guint i = 0; (child = safeguard_children_peek (result, i)) != NULL; i++)
+    for (guint j = 0; child->id == NULL && j < child->events->len; j++)
+      if (safeguard_event_is_of_type (child->events->pdata[j], SAFEGUARD_EVENT_FACTS))
+        return child->events->pdata[j];
+
+  return NULL;
+}
+
+SafeguardEvent *
+safeguard_unnamed_child_find (SafeguardResult *result)
+{
+  const GPtrArray *details = safeguard_incident_details_peek (result);
+  g_autoptr (GPtrArray) described = safeguard_incident_details_list_children (result);
+
+  if (described->len == 0 && safeguard_children_peek (result, 0) == NULL)
+    return NULL;
+  for (guint i = 0; i < details->len; i++)
+    if (describes_unnamed_child (details->pdata[i]))
+      return details->pdata[i];
+
+  return find_unnamed_facts (result);
+}
+
+void
+safeguard_unnamed_child_propose (const SafeguardIncidentPlan *self)
+{
+  SafeguardEvent *entry = safeguard_unnamed_child_find (self->result);
+
+  if (entry == NULL)
+    return;
+
+  g_autoptr (GHashTable) done = safeguard_step_done_index (self->result);
+  g_autofree char *id = safeguard_item_make_id (STEP, NULL, safeguard_event_get_id (entry));
+  SafeguardEvent *tick = g_hash_table_lookup (done, id);
+  SafeguardItemParts parts = {.id = id,
+                              .act = SAFEGUARD_EVENT_STEP_DONE,
+                              .urgency = SAFEGUARD_URGENCY_NEXT,
+                              .started_by = safeguard_event_get_id (entry)};
+
+  if (self->is_closed && tick == NULL)
+    return;
+  safeguard_incident_item_complete (&parts, tick);
+  safeguard_incident_add_named_step (self, STEP, safeguard_event_get_id (entry), parts);
+}

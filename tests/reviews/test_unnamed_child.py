@@ -1,0 +1,67 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Some of an incident's entries give a child's id, and others describe a child without one."""
+import re
+import unittest
+
+import safeguard
+
+AREA = safeguard.Area.open('salford', now='2026-11-05T12:00')
+BOY, GIRL = {'sex': 'Male', 'ethnicity': 'White British'}, {'sex': 'Female', 'ethnicity': 'Indian'}
+
+
+def describe(*children):
+    incident = AREA.create('incident')
+    incident.add('authority-aware')
+    incident.add('facts', id='f', child_seriously_harmed=True, abuse_or_neglect_known_or_suspected=True, in_area=True)
+    for number, details in enumerate(children):
+        incident.add('incident-details', details, id=f'd{number}')
+    return incident
+
+
+def questions(incident):
+    return [item for item in incident.evaluate().checklist
+            if item.id.startswith('identify-child') and item.state == 'due']
+
+
+def list_sexes(incident):
+    """What the notification gives for each child."""
+    tables = re.findall('<table.*?</table>', incident.document('notification', 'html').decode(), re.S)
+    return [re.findall('Male|Female', table) for table in tables if 'Date of birth' in table]
+
+
+class UnnamedChild(unittest.TestCase):
+    def test_the_children_stay_apart_in_either_order(self):
+        for children in (BOY, {**GIRL, 'child': 'K27'}), ({**GIRL, 'child': 'K27'}, BOY):
+            incident = describe(*children)
+            self.assertEqual(list_sexes(incident), [['Male'], ['Female']])
+            self.assertEqual([item.urgency for item in questions(incident)], ['next'])
+
+    def test_giving_the_id_makes_them_one(self):
+        incident = describe(BOY, {'child': 'A', 'disability': 'None'})
+        incident.correct('d0', 'The same child', child='A')
+        self.assertEqual((list_sexes(incident), questions(incident)), ([['Male']], []))
+
+    def test_a_tick_keeps_them_apart(self):
+        incident = describe(BOY, {**GIRL, 'child': 'B'})
+        incident.add('step-done', step=questions(incident)[0].id)
+        self.assertEqual((list_sexes(incident), questions(incident)), ([['Male'], ['Female']], []))
+
+    def test_facts_with_no_id_add_no_third_child(self):
+        incident = describe({**BOY, 'child': 'A'}, {**GIRL, 'child': 'B'})
+        self.assertEqual((list_sexes(incident), questions(incident)), ([['Male'], ['Female']], []))
+
+    def test_harm_with_no_id_is_questioned_once_facts_have_one(self):
+        incident = describe()
+        incident.add('facts', child='A', child_died=True)
+        self.assertEqual([item.started_by for item in questions(incident)], ['f'])
+        incident.correct('f', 'The same child', child='A')
+        self.assertEqual(questions(incident), [])
+
+    def test_one_child_is_not_questioned(self):
+        for details in BOY, {**BOY, 'child': 'A'}:
+            incident = describe(details, {'place': 'At home'})
+            self.assertEqual((list_sexes(incident), questions(incident)), ([['Male']], []))
+
+
+if __name__ == '__main__':
+    unittest.main()
