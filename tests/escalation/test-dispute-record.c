@@ -289,7 +289,7 @@ test_risk_not_known (void)
     const char *event;
     guint n_extra_steps;
   } rows[]
-      = {{"responded", 1}, {"escalated", 1}, {"at-risk", 0}, {"at-risk-ended", 0}, {"resolved", 0}};
+      = {{"responded", 1}, {"escalated", 1}, {"at-risk", 0}, {"at-risk-ended", 0}, {"resolved", 1}};
 
   for (guint i = 0; i < G_N_ELEMENTS (rows); i++)
     g_assert_cmpuint (count_steps (TWO_PARTIES ", 'risk-not-known': <true>", rows[i].event), ==,

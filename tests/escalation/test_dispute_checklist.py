@@ -218,15 +218,17 @@ class Advice(unittest.TestCase):
 
 
 class Risks(unittest.TestCase):
-    def test_closure_covers_only_an_earlier_doubt(self):
+    def test_only_an_answer_ends_a_doubt(self):
         doubt = {'risk-not-known': True}
         record = raised(**doubt)
         record.add('resolved', at='2026-11-04')
-        self.assertEqual(record.evaluate().status, 'closed')
+        self.assertEqual(first_step(record), ('risk-not-known', 'at-risk-ended', 'next'))
         record.add('raised', doubt)
         self.assertEqual(first_step(record), ('risk-not-known', 'at-risk-ended', 'today'))
         self.assertEqual(record.evaluate().status, 'open')
-        record.add('resolved')
+        record.add('resolved', decision='upheld')
+        self.assertEqual(first_step(record), ('risk-not-known', 'at-risk-ended', 'today'))
+        record.add('at-risk-ended')
         self.assertEqual(record.evaluate().status, 'closed')
 
     def test_a_risk_goes_to_senior_managers(self):

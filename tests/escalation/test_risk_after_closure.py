@@ -29,12 +29,12 @@ class Closure(unittest.TestCase):
             result = evaluate(*steps)
             self.assertEqual((result.status, find(result).state, find(result).urgency), ('open', 'due', urgency), steps)
 
-    def test_a_closure_that_shows_action_asks_nothing(self):
+    def test_no_outcome_or_decision_shows_that_the_risk_ended(self):
         for steps in [('resolved decision=changed',), ('resolved outcome=Visited',),
                       ('escalated to=model-senior-managers', 'resolved'),
                       ('resolved decision=upheld', 'reopened', 'resolved decision=changed')]:
             result = evaluate(*steps)
-            self.assertEqual((result.status, find(result).state), ('closed', 'not-needed'), steps)
+            self.assertEqual((result.status, find(result).state, find(result).urgency), ('open', 'due', 'next'), steps)
 
     def test_the_answer_stays_as_done(self):
         for closure in 'withdrawn', 'resolved':
