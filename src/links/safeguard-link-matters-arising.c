@@ -306,7 +306,8 @@ peek_decisions (SafeguardResult *result)
     {
       const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
 
-      self->lacks_quorum |= g_str_equal (item->id, SAFEGUARD_MEETING_STEP_QUORUM)
+      self->lacks_quorum |= (g_str_equal (item->id, SAFEGUARD_MEETING_STEP_QUORUM)
+                             || g_str_equal (item->id, SAFEGUARD_MEETING_STEP_AUTHORITY))
                             && safeguard_item_parts_is_open (item);
     }
   g_object_set_data_full (G_OBJECT (result), DECISIONS_KEY, self, free_decisions);

@@ -388,9 +388,19 @@ class Deputies(unittest.TestCase):
         record.add('vote', decision='decision', **AGREED)
         record.add('decision', what='Renew the contract')
         self.assertEqual([question.fact for question in record.evaluate().summary.questions], ['authority'])
-        self.assertEqual((tasks(record), decisions(record, 'taken')), (['quorum'], [(False,), (False,)]))
+        self.assertEqual((tasks(record), decisions(record, 'taken')), (['check-authority'], [(False,), (False,)]))
         record.add('attended', person='C', agency='police')
         self.assertEqual((quorate(record), tasks(record)), ('yes', []))
+
+    def test_ticking_that_question_does_not_deal_with_a_missed_quorum(self):
+        record = self.send()
+        deputy = record.events[-1].id
+        record.add('vote', decision='decision', **AGREED)
+        record.add('step-done', step='check-authority')
+        self.assertEqual((len(tasks(record)), decisions(record, 'taken')), (1, [(False,)]))
+        record.correct(deputy, 'Checked', authority=False)
+        self.assertEqual((quorate(record), tasks(record)), ('no', ['quorum']))
+        self.assertNotIn('no effect', ' '.join(record.evaluate().summary.notices))
 
     def test_the_partnerships_record_names_a_deputy(self):
         for named, answer in ('2026-04-01', 'yes'), ('2026-12-09', 'undetermined'):

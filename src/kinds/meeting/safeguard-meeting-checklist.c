@@ -174,6 +174,26 @@ has_settled_all (SafeguardResult *result)
   return has_any;
 }
 
+/* The question about a substitute has its own id, so that its tick never deals with a quorum that
+ * turns out to have been missed. */
+static void
+add_quorum_steps (SafeguardPlan *plan, SafeguardMeetingRuling *ruling, SafeguardItemParts quorum)
+{
+  g_autoptr (GHashTable) done = safeguard_step_done_index (plan->result);
+  gboolean asks = ruling->answer.unconfirmed != NULL;
+  SafeguardItemParts authority = quorum;
+
+  authority.id = SAFEGUARD_MEETING_STEP_AUTHORITY;
+  if (!asks || g_hash_table_contains (done, quorum.id))
+    {
+      authority.to_do_label = NULL;
+      safeguard_meeting_add_step (plan, asks ? authority.id : quorum.id, NULL, NULL, quorum);
+      if (!g_hash_table_contains (done, authority.id))
+        return;
+    }
+  safeguard_meeting_add_step (plan, authority.id, NULL, NULL, authority);
+}
+
 static void
 add_quorum (SafeguardPlan *plan, SafeguardMeetingRuling *ruling, DecisionCounts decisions)
 {
@@ -210,8 +230,7 @@ add_quorum (SafeguardPlan *plan, SafeguardMeetingRuling *ruling, DecisionCounts 
     }
   else if (ruling->answer.answer == SAFEGUARD_QUORATE_YES)
     parts.ended_because = "The meeting was quorate.";
-  safeguard_meeting_add_step (
-      plan, ruling->answer.unconfirmed != NULL ? "check-authority" : parts.id, NULL, NULL, parts);
+  add_quorum_steps (plan, ruling, parts);
 }
 
 static void

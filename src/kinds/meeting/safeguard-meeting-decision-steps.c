@@ -174,7 +174,8 @@ waits_for_authority (SafeguardResult *result, GHashTable *done)
   SafeguardMeetingRuling *meeting = safeguard_result_get_meeting (result);
 
   return meeting != NULL && meeting->answer.unconfirmed != NULL
-         && !g_hash_table_contains (done, SAFEGUARD_MEETING_STEP_QUORUM);
+         && !g_hash_table_contains (done, SAFEGUARD_MEETING_STEP_QUORUM)
+         && !g_hash_table_contains (done, SAFEGUARD_MEETING_STEP_AUTHORITY);
 }
 
 static gboolean
