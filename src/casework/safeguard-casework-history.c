@@ -30,6 +30,8 @@ safeguard_casework_say_origin (SafeguardCasework *self)
   if (!(get_origin (self->entry).flags & SAFEGUARD_ROW_FED))
     return;
   safeguard_casework_say_name (self, NULL, "fed-row");
+  if (safeguard_event_is_before_live (self->entry->event))
+    safeguard_casework_say_name (self, NULL, "before-go-live");
   if (is_near_go_live (self->entry, DAYS_STILL_LIVE))
     safeguard_casework_say_name (self, NULL, "near-go-live");
 }

@@ -19,9 +19,8 @@ typedef struct
   GPtrArray *entries; /* to append */
   GDateTime *arrival;
   gboolean keeps_readings;
-  gboolean changes_count; /* it adds or retracts rows */
-  gboolean lacks_rules;   /* no entry says yet which rules ordered the rows */
-  guint last_number;      /* in an id that was made */
+  gboolean lacks_rules; /* no entry says yet which rules ordered the rows */
+  guint last_number;    /* in an id that was made */
 } Store;
 
 /* The version that a row should have. */
@@ -154,8 +153,9 @@ make_mark (const Store *store, const SafeguardSyncRow *row)
       mark = *safeguard_sync_row_peek_mark (row);
       mark.order_rules = NULL;
       mark.has_danger = mark.has_danger && mark.rejected != NULL;
-      /* Once the count has changed, it no longer shows that too many rows were missing. */
-      mark.is_missing |= store->changes_count && !row->is_deleted;
+      /* The count may no longer show that too many rows were missing. The row must also be ordered
+       * again when it comes back. */
+      mark.is_missing = TRUE;
     }
   else if (row->logged == NULL || row->logged->erasures == NULL)
     mark.digest = row->digest;
@@ -375,14 +375,11 @@ safeguard_sync_store (SafeguardSync *sync, GError **error)
                 .entries = entries,
                 .arrival = arrival,
                 .keeps_readings = has_same_start (sync),
-                .changes_count = sync->retracted->len > 0,
                 .lacks_rules = !sync->log.has_present_order,
                 .last_number = record->events->len};
   SafeguardFeedMark mark = SAFEGUARD_FEED_MARK_EMPTY;
   guint max = safeguard_kind_get_max_stored (sync->record->kind, TRUE);
 
-  for (guint i = 0; i < sync->rows->len; i++)
-    self.changes_count |= safeguard_sync_row_peek_mark (sync->rows->pdata[i]) == NULL;
   for (guint i = 0; i < sync->retracted->len; i++)
     append_action (&self, SAFEGUARD_EVENT_RETRACTED,
                    ((const SafeguardLoggedRow *)sync->retracted->pdata[i])->id, &mark);

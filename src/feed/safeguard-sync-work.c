@@ -77,13 +77,16 @@ safeguard_sync_name_step (const SafeguardItemParts *item)
   return g_strndup (item->id, strcspn (item->id, "@"));
 }
 
-/* The id of the event that ends @item, whichever name it uses; or NULL for a tick. */
-static const char *
+/* The id of the event that ends @item, whichever name it uses, and what that event is about. NULL
+ * for a tick, or if it has no date. (transfer full) */
+static char *
 name_event (const SafeguardSync *sync, const SafeguardItemParts *item)
 {
-  return item->act != NULL && !g_str_equal (item->act, SAFEGUARD_EVENT_STEP_DONE)
-             ? safeguard_row_types_find (&sync->types, item->act)->id
-             : NULL;
+  if (item->due == 0 || item->act == NULL || g_str_equal (item->act, SAFEGUARD_EVENT_STEP_DONE))
+    return NULL;
+
+  return safeguard_item_make_id (safeguard_row_types_find (&sync->types, item->act)->id,
+                                 item->subject, item->detail);
 }
 
 static guint
@@ -121,10 +124,10 @@ list_tasks (const SafeguardSync *sync, const SafeguardPlan *plan, SafeguardWork 
         continue;
 
       g_autofree char *step = safeguard_sync_name_step (item);
+      g_autofree char *event = work == SAFEGUARD_WORK_PROTECTION ? name_event (sync, item) : NULL;
 
       add_task (self.by_step, step, get_due (item));
-      if (work == SAFEGUARD_WORK_PROTECTION && item->due != 0)
-        add_task (self.by_event, name_event (sync, item), item->due);
+      add_task (self.by_event, event, item->due);
     }
 
   return self;
@@ -143,9 +146,11 @@ is_lost (const SafeguardSync *sync,
   if (work == SAFEGUARD_WORK_ANY)
     return !g_hash_table_contains (left->by_step, step);
 
+  g_autofree char *event = name_event (sync, item);
+
   return (item->urgency >= SAFEGUARD_URGENCY_TODAY || (item->due != 0 && !item->suggested))
          && !has_task_by (left->by_step, step, get_due (item))
-         && !(item->due != 0 && has_task_by (left->by_event, name_event (sync, item), item->due));
+         && !has_task_by (left->by_event, event, item->due);
 }
 
 gboolean

@@ -337,8 +337,7 @@ has_news (const SafeguardSync *sync)
       const SafeguardSyncRow *row = sync->rows->pdata[i];
       const SafeguardFeedMark *mark = safeguard_sync_row_peek_mark (row);
 
-      if (row->given == NULL ? row->is_deleted
-                             : !row->is_unchanged || mark->rejected != NULL || mark->is_missing)
+      if (row->given != NULL && (!row->is_unchanged || mark->rejected != NULL || mark->is_missing))
         return TRUE;
     }
 
@@ -346,9 +345,20 @@ has_news (const SafeguardSync *sync)
          || (sync->rows->len > 0 && !sync->log.has_present_order);
 }
 
+static gboolean
+has_deletions (const SafeguardSync *sync)
+{
+  SAFEGUARD_SYNC_FOREACH (row, sync->rows)
+    if (row->is_deleted)
+      return TRUE;
+
+  return FALSE;
+}
+
 static void
 keep_order (Call *self)
 {
+  g_ptr_array_set_size (self->sync.ordered, 0);
   SAFEGUARD_FEED_LOG_FOREACH_CURRENT (logged, &self->sync.log)
   {
     SafeguardSyncRow *row = g_hash_table_lookup (self->given, logged->id);
@@ -359,7 +369,7 @@ keep_order (Call *self)
 }
 
 static gboolean
-apply (SafeguardSync *sync, GError **error)
+weigh (SafeguardSync *sync, GError **error)
 {
   const char *overlay = safeguard_record_overlays_find_missing (sync->record);
   g_autoptr (SafeguardPolicy) policy = NULL;
@@ -374,10 +384,8 @@ apply (SafeguardSync *sync, GError **error)
   safeguard_row_types_init (&sync->types, sync->record);
   safeguard_sync_read_rows (sync);
   safeguard_sync_weigh_deletions (sync);
-  safeguard_sync_find_losses (sync);
-  safeguard_sync_place_rejected (sync);
 
-  return safeguard_sync_store (sync, error);
+  return TRUE;
 }
 
 /* --- the table */
@@ -504,17 +512,26 @@ make_report (const SafeguardSync *sync)
 static gboolean
 run (Call *self, const SafeguardNode *rows, const SafeguardNode *fields, GError **error)
 {
+  SafeguardSync *sync = &self->sync;
+
   SAFEGUARD_NODE_FOREACH (value, fields)
     if (!read_option (self, value, error))
       return FALSE;
   if (!read_rows (self, rows, error))
     return FALSE;
   find_missing_rows (self);
-  if (has_news (&self->sync))
-    return apply (&self->sync, error);
-  keep_order (self);
+  if ((has_news (sync) || has_deletions (sync)) && !weigh (sync, error))
+    return FALSE;
+  /* Rows that were only missing may all have stayed. */
+  if (!has_news (sync))
+    {
+      keep_order (self);
+      return TRUE;
+    }
+  safeguard_sync_find_losses (sync);
+  safeguard_sync_place_rejected (sync);
 
-  return TRUE;
+  return safeguard_sync_store (sync, error);
 }
 
 static SafeguardTable *

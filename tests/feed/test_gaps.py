@@ -30,6 +30,11 @@ class Missing(unittest.TestCase):
         later = child(9), '3 referral-received id=b'
         self.assertEqual(Feed(*later, '9 referral-received id=a').send(*later).having('to-decide'), {'a'})
 
+    def test_another_duty_with_the_same_event_is_no_substitute(self):
+        start = '200 opened'
+        feed = Feed(start, '30 duty-done duty=yearly-report id=x', kind='partnership', live=300)
+        self.assertEqual((feed.having('rejected'), feed.send(start).having('to-decide')), (set(), {'x'}))
+
     def test_a_deleted_visit_or_review_is_retracted_so_that_it_is_due_again(self):
         for row in '5 looked-after-review-held', '15 looked-after-child-visited', '3 unheard-of':
             feed = Feed(PROTECTED, f'{row} id=x').send(PROTECTED)
