@@ -92,7 +92,9 @@ test('a thousand rows on paper, long names and formulas', async () => {
   const rows = Array.from({length: 1000}, (_, index) => `${index === 0 ? name : index === 1 ? '=1+1' : `C${index}`},08/01/2024,09/01/2024,`);
   const page = await choose('many.csv', `Child ID,Referral date,Assessment start date,Assessment completion date\n${rows.join('\n')}\n`);
   // Every assessment is due after the file's latest date, so the date of the export is needed.
-  await page.getByRole('heading', {name: 'There is not enough data to tell whether anything is overdue'}).waitFor();
+  await page.getByRole('heading', {name: /^It is not known whether 1,000 tasks were overdue/}).waitFor();
+  await page.getByText('When were these files exported?').waitFor();
+  assert.ok(await page.isVisible('#day'));
   await showCaseloadOn(page, '2024-03-31');
   await page.getByRole('heading', {name: /^1,000 tasks were overdue on .* for 1,000 children$/}).waitFor();
   assert.equal(await page.locator('.sg-list tbody tr:visible').count(), 25);

@@ -99,6 +99,23 @@ safeguard_case_rows_report (SafeguardCaseRows *self,
                                     (SafeguardCaseWrong){NULL, message});
 }
 
+static void
+count_unread_start (SafeguardCaseRows *self,
+                    const SafeguardCaseSpot *spot,
+                    SafeguardCaseField field)
+{
+  gboolean starts_duty
+      = field == SAFEGUARD_CASE_FIELD_REFERRAL || field == SAFEGUARD_CASE_FIELD_ASSESSMENT
+        || field == SAFEGUARD_CASE_FIELD_ENQUIRY || field == SAFEGUARD_CASE_FIELD_PLAN
+        || field == SAFEGUARD_CASE_FIELD_CARE || field == SAFEGUARD_CASE_FIELD_CARE_EPISODE;
+  guint64 position = (guint64)spot->line << 32 | spot->row;
+
+  if (!starts_duty || (self->n_unread_starts > 0 && position == self->last_unread_start))
+    return;
+  self->n_unread_starts++;
+  self->last_unread_start = position;
+}
+
 void
 safeguard_case_rows_report_unread (SafeguardCaseRows *self,
                                    const SafeguardCaseSpot *spot,
@@ -111,6 +128,7 @@ safeguard_case_rows_report_unread (SafeguardCaseRows *self,
                                           is_day ? " is not a valid date" : " cannot be read",
                                           ", so it is treated as not recorded", NULL);
 
+  count_unread_start (self, spot, field);
   safeguard_case_rows_report_wrong (
       self, spot, field, SAFEGUARD_CASE_COSTS_VALUE,
       is_day ? SAFEGUARD_ERROR_IMPOSSIBLE_DATE : SAFEGUARD_ERROR_WRONG_VALUE,

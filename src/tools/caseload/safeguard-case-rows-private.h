@@ -76,6 +76,8 @@ struct _SafeguardCaseRows
   GArray *faults;               /* of SafeguardCaseFault, up to a limit */
   guint64 n_told;               /* all data errors, including those not kept */
   guint64 n_left_out;           /* rows left out because of an error */
+  guint n_unread_starts;        /* rows in which a date that starts a duty cannot be read */
+  guint64 last_unread_start;    /* the line and row of the last of those */
   GPtrArray *files;             /* of SafeguardCaseFile */
   GHashTable *holders;          /* id -> SafeguardCaseHolder */
   SafeguardDayNumber today;     /* the latest possible date, or 0 if not known */

@@ -181,6 +181,14 @@ write_unknown (const SafeguardCaseload *self, SafeguardJson *builder)
   if (concerns != NULL && concerns->omissions.n_without_overlays > 0)
     g_ptr_array_add (unknown, g_strdup ("work under local rules that are not loaded"));
   safeguard_json_add_strings (builder, "unknown", unknown);
+  if (safeguard_caseload_count_unknown_work (self) == 0)
+    return;
+  safeguard_json_set_name (builder, "work_not_known");
+  safeguard_json_begin_object (builder);
+  safeguard_json_add_integer (builder, "count", safeguard_caseload_count_unknown_work (self));
+  safeguard_json_add_boolean (builder, "needs_export_date",
+                              safeguard_caseload_needs_export_date (self));
+  safeguard_json_end_object (builder);
 }
 
 void

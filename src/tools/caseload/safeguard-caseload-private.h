@@ -97,6 +97,10 @@ GArray *safeguard_caseload_tally (const SafeguardCaseload *self, const Safeguard
 /* A child's group, in a caseload that is grouped by a column. Borrowed. */
 const char *safeguard_caseload_get_group_of (const SafeguardCaseload *self, guint32 child);
 
+/* How many duties, open cases and unread rows the files cannot show the status of. */
+guint safeguard_caseload_count_unknown_work (const SafeguardCaseload *self);
+/* Whether the date of the export would settle any of that work. */
+gboolean safeguard_caseload_needs_export_date (const SafeguardCaseload *self);
 /* Why a list of overdue work may be too short, for a file that has no summary. NULL if it is
  * complete. (transfer full) */
 char *safeguard_caseload_describe_missing_work (const SafeguardCaseload *self);

@@ -231,6 +231,29 @@ safeguard_caseload_make_notes_table (SafeguardCaseload *self,
 
 /* --- the summary */
 
+/* This replaces a headline that would count no overdue duties. */
+static void
+summarise_unknown_work (SafeguardSummaryParts *parts,
+                        const SafeguardCaseload *self,
+                        guint due_soon,
+                        const char *soon)
+{
+  guint n = safeguard_caseload_count_unknown_work (self);
+  g_autofree char *day = safeguard_day_number_to_text (self->year.to);
+  g_autofree char *duties = safeguard_headline_count (n, "duty is", "duties are");
+  g_autofree char *due = due_soon > 0 ? g_strdup_printf (", and %u more %s due by %s", due_soon,
+                                                         due_soon == 1 ? "is" : "are", soon)
+                                      : NULL;
+  const char *remedy = safeguard_caseload_needs_export_date (self)
+                           ? "Give the date of the export"
+                           : "Add or correct the data in the files";
+
+  parts->headline = g_strdup_printf ("As at %s, it is not known whether %s overdue%s. %s", day,
+                                     duties, due != NULL ? due : "", remedy);
+  parts->brief = g_strdup_printf ("%u not known, %u due soon", n, due_soon);
+  safeguard_summary_add_step (parts, remedy, "Children's social care", NULL, 0);
+}
+
 static void
 summarise_duties (SafeguardSummaryParts *parts, const SafeguardCaseload *self)
 {
@@ -246,16 +269,25 @@ summarise_duties (SafeguardSummaryParts *parts, const SafeguardCaseload *self)
         continue;
 
       g_autofree char *name = g_ascii_strdown (safeguard_case_duty_get_name (i), -1);
-      g_autofree char *text
-          = g_strdup_printf ("%u overdue, %u due soon", counts[i].overdue, counts[i].due_soon);
+      g_autofree char *text = counts[i].overdue == 0 && self->rows->n_uncovered[i] > 0
+                                  ? g_strdup_printf ("%u not known, %u due soon",
+                                                     self->rows->n_uncovered[i], counts[i].due_soon)
+                                  : g_strdup_printf ("%u overdue, %u due soon", counts[i].overdue,
+                                                     counts[i].due_soon);
 
       safeguard_summary_add_row (parts, name, text);
       overdue += counts[i].overdue;
       due_soon += counts[i].due_soon;
     }
-  parts->headline = g_strdup_printf ("As at %s, the files show %u overdue %s and %u due by %s", day,
-                                     overdue, overdue == 1 ? "duty" : "duties", due_soon, soon);
-  parts->brief = g_strdup_printf ("%u overdue, %u due soon", overdue, due_soon);
+  if (overdue == 0 && safeguard_caseload_count_unknown_work (self) > 0)
+    summarise_unknown_work (parts, self, due_soon, soon);
+  else
+    {
+      parts->headline
+          = g_strdup_printf ("As at %s, the files show %u overdue %s and %u due by %s", day,
+                             overdue, overdue == 1 ? "duty" : "duties", due_soon, soon);
+      parts->brief = g_strdup_printf ("%u overdue, %u due soon", overdue, due_soon);
+    }
   parts->urgency = overdue + due_soon > 0 ? SAFEGUARD_URGENCY_BY : SAFEGUARD_URGENCY_NEXT;
   if (overdue > 0)
     safeguard_summary_add_step (parts, "Follow up each overdue duty", "Children's social care",
@@ -263,16 +295,6 @@ summarise_duties (SafeguardSummaryParts *parts, const SafeguardCaseload *self)
   if (due_soon > 0)
     safeguard_summary_add_step (parts, "Complete each duty that is due soon",
                                 "Children's social care", "by its due date", 0);
-}
-
-static gboolean
-has_uncovered_duties (const SafeguardCaseRows *rows)
-{
-  for (guint i = 0; i < SAFEGUARD_CASE_DUTY_N; i++)
-    if (rows->n_uncovered[i] > 0)
-      return TRUE;
-
-  return FALSE;
 }
 
 static void
@@ -287,7 +309,7 @@ add_file_notices (SafeguardSummaryParts *parts, const SafeguardCaseload *self)
           g_strdup_printf ("The files do not say which period they cover, so it was "
                            "worked out from their dates. The latest date is %s.%s",
                            last,
-                           has_uncovered_duties (self->rows)
+                           safeguard_caseload_needs_export_date (self)
                                ? " To check work that was due later, give the date of the export."
                                : ""));
     }

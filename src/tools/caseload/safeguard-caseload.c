@@ -638,14 +638,40 @@ safeguard_caseload_list_unknown (const SafeguardCaseload *self)
   return unknown;
 }
 
+static guint
+count_uncovered (const SafeguardCaseRows *rows)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < SAFEGUARD_CASE_DUTY_N; i++)
+    n += rows->n_uncovered[i];
+
+  return n;
+}
+
+guint
+safeguard_caseload_count_unknown_work (const SafeguardCaseload *self)
+{
+  const SafeguardCaseRows *rows = self->rows;
+
+  /* The other gaps are about work that has ended, or about a measure. */
+  return count_uncovered (rows) + rows->n_lost + rows->n_partly_lost + (guint)rows->n_left_out
+         + rows->n_unread_starts + rows->n_gaps[SAFEGUARD_CASE_GAP_ASSESSMENT]
+         + rows->n_gaps[SAFEGUARD_CASE_GAP_REFERRAL] + rows->n_gaps[SAFEGUARD_CASE_GAP_PLAN_STATUS];
+}
+
+gboolean
+safeguard_caseload_needs_export_date (const SafeguardCaseload *self)
+{
+  return self->year_is_guessed && count_uncovered (self->rows) > 0;
+}
+
 char *
 safeguard_caseload_describe_missing_work (const SafeguardCaseload *self)
 {
   g_autofree char *omissions = safeguard_case_rows_describe_omissions (self->rows);
-  guint n = 0;
+  guint n = self->is_small ? count_uncovered (self->rows) : 0;
 
-  for (guint i = 0; self->is_small && i < SAFEGUARD_CASE_DUTY_N; i++)
-    n += self->rows->n_uncovered[i];
   if (n == 0)
     return g_steal_pointer (&omissions);
 

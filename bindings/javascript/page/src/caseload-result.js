@@ -67,8 +67,11 @@ function dateControls(answer, another) {
     showErrors([{text, field: 'day'}]);
   };
   input.addEventListener('keydown', event => event.key === 'Enter' && submit());
+  const needsDate = answer.work_not_known?.needs_export_date === true;
   const section = details('Change the date', group, button('Show', submit));
+  section.open = needsDate;
   return element('div', {class: 'sg-screen'},
+    needsDate ? paragraph('When were these files exported? Enter that date below to check this work.') : null,
     isLongAgo(answer.to) ? button('Show today’s position', () => {
       input.value = today();
       submit();
@@ -106,6 +109,8 @@ function headline(answer, things, children) {
   if (things > 0)
     return `${counted(things, then ? 'task was' : 'task is', then ? 'tasks were' : 'tasks are')} overdue${day} for ${
       counted(children, 'child', 'children')}`;
+  if (answer.work_not_known)
+    return `It is not known whether ${counted(answer.work_not_known.count, then ? 'task was' : 'task is', then ? 'tasks were' : 'tasks are')} overdue${day}`;
   const isPartial = answer.unknown.length > 0;
   if (isPartial && Object.values(answer.duties).every(states => Object.keys(states).length === 0))
     return 'There is not enough data to tell whether anything is overdue';
@@ -134,8 +139,10 @@ export function result(answer, acts) {
     ...answer.rows_left_out > 0
       ? [element('div', {class: 'sg-note'}, element('p', {class: 'govuk-body'}, leftOut(answer), leading('See the rows', 'faults')))] : [],
     element('p', {class: 'govuk-body sg-onlyprint'}, element('strong', {}, 'This list contains information about children. Keep it secure, and shred it when you have finished.')),
-    element('ul', {class: 'sg-big govuk-body'}, big(overdue.length, 'overdue', 'list',
-      {before: () => list?.choose(''), isLate: true}), big(soon.length, 'due in the next 10 working days', 'list',
+    element('ul', {class: 'sg-big govuk-body'},
+      overdue.length === 0 && answer.work_not_known ? element('li', {}, element('b', {}, count(answer.work_not_known.count)), ' not known')
+        : big(overdue.length, 'overdue', 'list', {before: () => list?.choose(''), isLate: true}),
+      big(soon.length, 'due in the next 10 working days', 'list',
       {before: () => list?.choose('soon')}),
     big(answer.faults, answer.faults === 1 ? 'data error' : 'data errors', 'faults')),
     element('div', {class: 'sg-buttons sg-screen'},
