@@ -113,7 +113,7 @@ export const report = tools => officeScreen(tools, ({refresh, add}) => {
       return ask(tools);
     },
     markField(error) {
-      if (error.path === 'period') {
+      if (error.at?.path === 'period') {
         paper.open = true;
         period.show({...PERIOD, error: capitalised(describeError(error))});
         return 'q-period';
@@ -136,7 +136,7 @@ export const report = tools => officeScreen(tools, ({refresh, add}) => {
       const isPaper = answer.period !== undefined;
       const name = answer.period ? `board-paper-${answer.period.name.replaceAll(' ', '-')}` : `yearly-report-${answer.year}`;
       const noun = isPaper ? 'paper' : 'report';
-      fill(top, ...answer.notices.map(notice => paragraph(notice)),
+      fill(top, ...(isPaper ? answer.summary.lines : answer.notices).map(notice => paragraph(notice)),
         unchecked ? paragraph(`These files could not be checked for overdue work: ${unchecked}`, 'sg-screen') : null,
         element('div', {class: 'sg-buttons sg-screen'},
           button(isPaper ? 'Save the paper (Word)' : 'Save the Word draft', () => saveBase64(`${name}.docx`, answer.docx ?? '', DOCX), true),
