@@ -24,3 +24,4 @@ test('report-ledger-layouts', python, args: files('test_ledger_layouts.py'), dep
   suite: ['report', 'extended'], timeout: 300)
 test('report-true-notes', python, args: files('test_true_notes.py'), depends: safeguard_cli, env: cli_env, suite: 'report')
 test('report-board-paper', python, args: files('test_board_paper.py'), depends: safeguard_cli, env: cli_env, suite: 'report', timeout: 120)
+test('report-withheld', python, args: files('test_withheld.py'), depends: safeguard_cli, env: cli_env, suite: 'report', timeout: 120)

@@ -109,6 +109,10 @@ class FiguresTest(Office):
             self.assertFalse({'money', 'meetings', 'training'} & set(paper['tables']))
             self.assertRegex(self.page('--period', period), 'no records for')
 
+    def test_a_period_before_the_logs_has_no_all_clear(self):
+        self.assertEqual({row['status'] for row in self.paper('2023-24 Q1')['tables']['attention']['rows']},
+                         {'not-known'})
+
     def test_a_period_that_has_not_ended(self):
         paper = self.paper(on='2025-11-20')
         self.assertTrue(paper['period']['so_far'])

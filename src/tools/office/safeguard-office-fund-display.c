@@ -151,25 +151,29 @@ count_decimals (const char *text)
              : 0;
 }
 
-/* Pounds have two decimal places. A workbook's number may have more, but never ends in 0. */
+/* Pounds have two decimal places. A calculated number may have more, but never ends in 0. So beside
+ * such numbers, or in a workbook, only an amount such as 1.250 is in doubt. */
 static const SafeguardOfficeRow *
 find_doubtful_point (const SafeguardOfficeTable *table, const SafeguardOfficeColumn *column)
 {
-  const SafeguardOfficeRow *found = NULL;
+  const SafeguardOfficeRow *first = NULL, *first_with_zero = NULL;
+  gboolean may_be_calculated = table->sheet->display != NULL;
 
   SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
     {
       const char *text = safeguard_office_cell (row, column->index);
       gsize n = count_decimals (text);
 
-      if (n != 0 && n != 3)
-        return NULL;
-      if (found == NULL && n == 3
-          && (table->sheet->display == NULL || strchr (text, '.')[3] == '0'))
-        found = row;
+      may_be_calculated |= n == 1 || n > 3;
+      if (n != 3)
+        continue;
+      if (first == NULL)
+        first = row;
+      if (first_with_zero == NULL && strchr (text, '.')[3] == '0')
+        first_with_zero = row;
     }
 
-  return found;
+  return may_be_calculated ? first_with_zero : first;
 }
 
 void

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The second reading of the files, for the public report. It leaves out what the first reading
- * only guessed. */
+ * only guessed, or could not read. */
 #include "safeguard-office-private.h"
 
 #include <string.h>
@@ -20,6 +20,8 @@ can_do_without (const SafeguardYearRecords *records, const SafeguardYearColumn *
             : NULL;
   guint n_tables = 0;
 
+  if (column->error.is_lost_row)
+    return FALSE;
   if (strcmp (column->kind, "actions") == 0)
     return field == NULL || !field->is_needed;
   if (field == NULL || field->is_needed)
@@ -48,6 +50,13 @@ is_partner (const char *one, const char *other)
 }
 
 gboolean
+safeguard_year_column_is_in_doubt (const SafeguardYearColumn *self)
+{
+  return (self->certainty == SAFEGUARD_YEAR_GUESSED && !self->is_harmless)
+         || self->error.says != NULL;
+}
+
+gboolean
 safeguard_year_records_withholds (const SafeguardYearRecords *self,
                                   const char *kind,
                                   const char *field)
@@ -62,7 +71,7 @@ safeguard_year_records_withholds (const SafeguardYearRecords *self,
     {
       gboolean is_own = strcmp (column->kind, kind) == 0;
 
-      if (column->certainty != SAFEGUARD_YEAR_GUESSED || column->is_harmless)
+      if (!safeguard_year_column_is_in_doubt (column))
         continue;
       if (field != NULL ? is_own && strcmp (column->field != NULL ? column->field : "", field) == 0
                         : (is_own || is_partner (column->kind, kind))
@@ -80,7 +89,7 @@ safeguard_office_has_guesses (const SafeguardYearRecords *records)
     if (question->is_about_values)
       return TRUE;
   SAFEGUARD_ARRAY_FOREACH (SafeguardYearColumn, column, records->columns)
-    if (column->certainty == SAFEGUARD_YEAR_GUESSED)
+    if (column->certainty == SAFEGUARD_YEAR_GUESSED || column->error.says != NULL)
       return TRUE;
 
   return FALSE;
@@ -122,7 +131,7 @@ safeguard_office_leave_out_guessed_columns (SafeguardOffice *self)
   g_autoptr (GHashTable) guessed = g_hash_table_new (NULL, NULL);
 
   SAFEGUARD_ARRAY_FOREACH (SafeguardYearColumn, column, self->records->with_guesses->columns)
-    if (column->certainty == SAFEGUARD_YEAR_GUESSED)
+    if (column->certainty == SAFEGUARD_YEAR_GUESSED || column->error.says != NULL)
       g_hash_table_add (guessed, name_place (self, column->at));
   for (guint i = 0; i < self->tables->len; i++)
     {

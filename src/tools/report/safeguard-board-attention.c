@@ -41,8 +41,16 @@ add_unknown (Page *self, const char *what, const char *kind)
   add_point (self, SAFEGUARD_BOARD_NOT_KNOWN,
              safeguard_year_records_withholds (self->making->records, kind, NULL)
                  ? "%s: some of the records are in doubt, so they are left out."
-                 : "%s: the files have no records of these.",
+                 : "%s: the files have no records of these for this period.",
              what);
+}
+
+/* Whether nothing in the row at @at is a guess, in question or unreadable. */
+static gboolean
+is_certain (const Page *self, const SafeguardCellPlace *at)
+{
+  return safeguard_year_find_guess (safeguard_report_get_full_records (self->report), at).reason
+         == NULL;
 }
 
 static const char *
@@ -93,7 +101,10 @@ static const struct
 static const char *
 count_steps (Page *self, SafeguardTimedStep step, guint n)
 {
+  const char *kind = step == SAFEGUARD_TIMED_DISPUTE ? "disputes" : "incidents";
+
   return safeguard_report_is_small (n)
+                 || safeguard_year_records_withholds (self->making->records, kind, NULL)
              ? safeguard_report_print (self->report, "At least one %s was", steps[step].one)
              : safeguard_report_print (self->report, "%u %s were", n, steps[step].many);
 }
@@ -122,6 +133,31 @@ describe_step (Page *self, const GArray *missed, SafeguardTimedStep step)
   return n_overdue + n_late + n_unknown > 0;
 }
 
+/* If incidents or disputes are withheld, the rows that are not in doubt still raise their points.
+ * (transfer full) */
+static GArray *
+find_missed (const Page *self)
+{
+  const SafeguardReportMaking *making = self->making;
+  GArray *missed = safeguard_year_find_missed (&making->asked, making->first);
+  SafeguardYearAsked asked = making->asked;
+  gboolean lacks_incidents = safeguard_year_records_withholds (making->records, "incidents", NULL);
+  gboolean lacks_disputes = safeguard_year_records_withholds (making->records, "disputes", NULL);
+
+  if (!lacks_incidents && !lacks_disputes)
+    return missed;
+  asked.records = safeguard_report_get_full_records (self->report);
+
+  g_autoptr (GArray) all = safeguard_year_find_missed (&asked, making->first);
+
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearMissed, one, all)
+    if ((one->step == SAFEGUARD_TIMED_DISPUTE ? lacks_disputes : lacks_incidents)
+        && one->at->row != 0 && is_certain (self, one->at))
+      g_array_append_vals (missed, one, 1);
+
+  return missed;
+}
+
 static void
 add_timescales (Page *self)
 {
@@ -133,8 +169,7 @@ add_timescales (Page *self)
                                                    SAFEGUARD_YEAR_PLACE,
                                                    {NULL}};
   const SafeguardYearRecords *records = self->making->records;
-  g_autoptr (GArray) missed
-      = safeguard_year_find_missed (&self->making->asked, self->making->first);
+  g_autoptr (GArray) missed = find_missed (self);
   SafeguardListing *listing = safeguard_report_begin_table (
       self->report, "missed_timescales", "Missed timescales", columns, SAFEGUARD_REPORT_INTERNAL);
   gboolean has_points = FALSE;
@@ -151,15 +186,16 @@ add_timescales (Page *self)
   self->topic = "incidents";
   for (SafeguardTimedStep step = 0; step < SAFEGUARD_TIMED_DISPUTE; step++)
     has_points |= describe_step (self, missed, step);
-  if (records->incidents->len == 0)
+  if (records->incidents->len == 0 || safeguard_year_records_withholds (records, "incidents", NULL))
     add_unknown (self, "Serious incidents and reviews", "incidents");
   else if (!has_points)
     add_point (self, SAFEGUARD_BOARD_CLEAR,
                "No recorded incident or review missed its timescale in this period.");
   self->topic = "disputes";
-  if (records->disputes->len == 0)
+  has_points = describe_step (self, missed, SAFEGUARD_TIMED_DISPUTE);
+  if (records->disputes->len == 0 || safeguard_year_records_withholds (records, "disputes", NULL))
     add_unknown (self, "Disputes", "disputes");
-  else if (!describe_step (self, missed, SAFEGUARD_TIMED_DISPUTE))
+  else if (!has_points)
     add_point (self, SAFEGUARD_BOARD_CLEAR,
                "No recorded dispute missed its timescale in this period.");
 }
@@ -216,6 +252,37 @@ list_overdue (Page *self, SafeguardListing *listing)
   return total;
 }
 
+/* A log that starts later does not show that nothing was overdue. */
+static gboolean
+has_actions (const SafeguardYearRecords *records, SafeguardDayNumber on)
+{
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearAction, action, records->actions)
+    if (action->raised <= on)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* A doubt about some rows must not hide another action that is certainly overdue. */
+static void
+add_uncounted_actions (Page *self)
+{
+  const SafeguardYearRecords *all = safeguard_report_get_full_records (self->report);
+  SafeguardDayNumber on = self->making->asked.on;
+  gboolean has_overdue = FALSE;
+
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearAction, action, all->actions)
+    has_overdue |= safeguard_year_action_is_late (action, on) && is_certain (self, &action->at);
+  if (has_overdue)
+    add_point (self, SAFEGUARD_BOARD_NEEDS_ATTENTION, "At least one action was overdue on %s.",
+               self->date);
+  if (!has_actions (all, on))
+    add_unknown (self, "Actions", "actions");
+  else
+    add_point (self, SAFEGUARD_BOARD_NOT_KNOWN,
+               "Overdue actions: some dates or statuses are in doubt, so these are not counted.");
+}
+
 static void
 add_actions (Page *self)
 {
@@ -232,16 +299,10 @@ add_actions (Page *self)
                                       columns, SAFEGUARD_REPORT_PUBLIC);
 
   self->topic = "actions";
-  if (self->making->records->actions->len == 0)
+  if (!has_actions (self->making->records, self->making->asked.on)
+      || !safeguard_report_can_count_overdue (self->making))
     {
-      add_unknown (self, "Actions", "actions");
-      return;
-    }
-  if (!safeguard_report_can_count_overdue (self->making))
-    {
-      add_point (self, SAFEGUARD_BOARD_NOT_KNOWN,
-                 "Overdue actions: some dates or statuses are in doubt, so these are "
-                 "not counted.");
+      add_uncounted_actions (self);
       return;
     }
 
@@ -315,6 +376,7 @@ add_risks (Page *self)
   SafeguardListing *listing = safeguard_report_begin_table (
       self->report, "risks_above", "Risks above their limit", columns, SAFEGUARD_REPORT_PUBLIC);
   guint n_unknown = 0;
+  gboolean has_risks = FALSE;
 
   self->topic = "risks";
   SAFEGUARD_ARRAY_FOREACH (SafeguardYearScored, scored, risks)
@@ -328,7 +390,9 @@ add_risks (Page *self)
       safeguard_listing_put_count (listing, scored->score);
       safeguard_listing_put_count (listing, scored->limit);
     }
-  if (self->making->records->risks->len == 0)
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearRisk, risk, self->making->records->risks)
+    has_risks |= risk->opened <= self->making->asked.on;
+  if (!has_risks)
     add_unknown (self, "Risks", "risks");
   else if (n_unknown > 0)
     add_point (self, SAFEGUARD_BOARD_NOT_KNOWN, "%u open %s no score or no limit.", n_unknown,

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Tells the business unit which answers the report needs before it can use a guessed column. */
+/* Tells the business unit which answers and corrections the withheld figures need. */
 #include "safeguard-report-sections-private.h"
 
 #include "safeguard-hint-private.h"
@@ -62,19 +62,45 @@ has_guess (const SafeguardYearRecords *records, const char *kind)
   return FALSE;
 }
 
+/* What the figures from tables of @kind are waiting for, or NULL. */
+static const char *
+name_missing (SafeguardYearlyReport *self, const SafeguardYearRecords *records, const char *kind)
+{
+  const char *meaning = safeguard_office_find_kind (kind)->meaning;
+
+  if (has_guess (records, kind))
+    return safeguard_report_print (self, "answers to the questions about %s", meaning);
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearColumn, column, records->columns)
+    if (column->error.says != NULL && g_str_equal (column->kind, kind))
+      return safeguard_report_print (self, "corrections to the data errors in %s", meaning);
+
+  return NULL;
+}
+
+void
+safeguard_report_note_error (SafeguardYearlyReport *self, const SafeguardYearRemark *error)
+{
+  g_autofree char *place = safeguard_cell_place_to_text (&error->at);
+
+  if (self->n_withholding_errors++ < MAX_NOTES)
+    g_ptr_array_add (
+        self->notes,
+        (char *)safeguard_report_print (
+            self, "Figures in doubt are left out until you correct %s: %s.", place, error->says));
+}
+
 static void
 mark_sections (SafeguardYearlyReport *self, const SafeguardYearRecords *records)
 {
   for (guint i = 0; i < G_N_ELEMENTS (uses); i++)
-    for (guint k = 0; uses[i].sections[k] != NULL && has_guess (records, uses[i].kind); k++)
+    for (guint k = 0; uses[i].sections[k] != NULL; k++)
       {
         SafeguardReportSection *section = safeguard_report_find_section (self, uses[i].sections[k]);
+        const char *missing = name_missing (self, records, uses[i].kind);
 
-        if (section == NULL)
+        if (section == NULL || missing == NULL)
           continue;
-        section->missing
-            = safeguard_report_print (self, "answers to the questions about %s",
-                                      safeguard_office_find_kind (uses[i].kind)->meaning);
+        section->missing = missing;
         section->owed_by = SAFEGUARD_REPORT_OFFICE;
         g_clear_pointer (&section->owing, g_ptr_array_unref);
       }
@@ -155,5 +181,8 @@ safeguard_report_add_guesses (SafeguardYearlyReport *self)
               n, n == 1 ? "question" : "questions", n == 1 ? "It is" : "The first is", place,
               first->asks));
     }
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearColumn, column, records->columns)
+    if (column->error.says != NULL)
+      safeguard_report_note_error (self, &column->error);
   note_unasked (self, records);
 }

@@ -69,6 +69,7 @@ typedef struct
   SafeguardIncidentNames *incident_names;
   SafeguardReportProof *proof;
   const char *notified_in_time, *reviewed_in_time; /* such as "notified on time" */
+  guint n_withholding_errors;    /* the data errors that figures are left out for */
   guint n_undated_actions;       /* that may have been closed this year, but are not counted */
   SafeguardReserveYear reserves; /* from a file of fund events, which is not a stored record */
   /* How the money in the files compares with finance's totals, even if it is withheld. */

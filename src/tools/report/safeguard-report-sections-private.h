@@ -141,6 +141,13 @@ void safeguard_report_describe_totals (const SafeguardYearlyReport *self, GPtrAr
 void safeguard_report_write_wanted_totals (const SafeguardYearlyReport *self,
                                            SafeguardJson *builder);
 
+/* Marks each column that has a data error which could change a figure. Call it before the files are
+ * read again without the columns that are in doubt. */
+void safeguard_report_mark_errors (SafeguardYearlyReport *self);
+/* Removes each indicator's figure that another row contradicts. Call it after that. */
+void safeguard_report_blank_conflicts (SafeguardYearlyReport *self);
+/* Tells the business unit that figures are left out until it corrects @error. */
+void safeguard_report_note_error (SafeguardYearlyReport *self, const SafeguardYearRemark *error);
 /* Marks the sections that lack a guessed column, and lists the questions. Call it after all the
  * sections have been added. */
 void safeguard_report_add_guesses (SafeguardYearlyReport *self);

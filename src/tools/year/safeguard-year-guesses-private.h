@@ -12,6 +12,9 @@ typedef struct
   gboolean is_lost_cell; /* @reason gives a cell that cannot be read */
 } SafeguardYearGuess;
 
+/* Whether a lost cell in @column puts its table in doubt. A register's marks and the fund's amounts
+ * have questions instead, so that the user's answer ends the doubt. */
+gboolean safeguard_year_column_needs_every_cell (const SafeguardYearColumn *column);
 /* Whether there are questions to answer. A lost cell makes only its own tables provisional. */
 gboolean safeguard_year_is_provisional (const SafeguardYearRecords *records);
 /* Whether @field comes from a guessed column in the table that contains @at. */

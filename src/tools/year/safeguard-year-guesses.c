@@ -230,10 +230,8 @@ add_doubted_rows (Index *self, const SafeguardYearRecords *records)
     }
 }
 
-/* Whether a lost cell in @column makes its table provisional. A register's marks and the fund's
- * amounts have questions instead, so that the user's answer ends the doubt. */
-static gboolean
-needs_every_cell (const SafeguardYearColumn *column)
+gboolean
+safeguard_year_column_needs_every_cell (const SafeguardYearColumn *column)
 {
   if (g_str_equal (column->kind, "fund"))
     return g_strcmp0 (column->field, "day") == 0;
@@ -248,7 +246,7 @@ needs_cell (const Table *table, const SafeguardCellPlace *at)
 {
   for (guint i = 0; i < table->n_columns; i++)
     if (table->columns[i].at.column == at->column)
-      return needs_every_cell (&table->columns[i]);
+      return safeguard_year_column_needs_every_cell (&table->columns[i]);
 
   return FALSE;
 }

@@ -1,0 +1,122 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""A figure is withheld if any row that could count in it is in question or was left out, and not otherwise."""
+import unittest
+
+from test_board_paper import INCIDENTS, Office, rows, statuses
+
+YEAR = ('--year', '2025-26')
+
+
+class Report(Office):
+    def total(self, table, column):
+        return rows(self.answer(*YEAR), table).get('Total', {}).get(column)
+
+    def add(self, name, line):
+        self.write(name, (self.office / name).read_text(encoding='utf-8') + line + '\n')
+
+
+class WithheldTest(Report):
+    def test_a_mark_in_question(self):
+        for mark in 'L', '?', '/', 'TBC':
+            with self.subTest(mark=mark):
+                self.setUp()
+                self.replace('attendance.csv', 'Police,Yes', f'Police,{mark}')
+                self.assertNotIn('possible attendances', self.page(*YEAR))
+                answer = self.answer(*YEAR)
+                self.assertNotIn('attendance', answer['tables'])
+                line = next(line for line in answer['questions'][0]['lines'] if line.endswith('present'))
+                self.write('safeguard-year.txt', line)
+                self.assertEqual(self.total('attendance', 'present'), 12)
+
+    def test_a_course_on_a_date_that_does_not_exist(self):
+        self.replace('training.csv', '17/06/2025', '31/06/2025')
+        self.assertNotRegex(self.page(*YEAR), r'\b10 (recorded )?attendances')
+        answer = self.answer(*YEAR)
+        self.assertNotIn('training', answer['tables'])
+        self.assertIn('training', [part['id'] for part in answer['missing']])
+        self.assertRegex(' '.join(answer['notices']), r'correct training\.csv')
+
+    def test_an_action_due_on_a_date_that_does_not_exist(self):
+        self.replace('actions.csv', '30/09/2025', '31/09/2025')
+        self.assertIsNone(self.total('actions_by_source', 'late_at_the_end'))
+        self.assertEqual(self.total('actions_by_source', 'raised'), 6)
+        self.assertEqual(statuses(self.paper(), 'actions'), ['needs-attention', 'not-known'])
+
+    def test_two_rows_for_one_indicator(self):
+        self.add('figures.csv', 'F2,Conferences held in time,Council,Percent,Higher,81.5,80,84.2,86,73.4')
+        row = rows(self.answer(*YEAR), 'activity_by_quarter')['Conferences held in time']
+        self.assertEqual((row['q2'], row['q3']), (86, None))
+
+    def test_money(self):
+        for old, new in (('21/10/2025', '21/10/2052'), ('21/10/2025', '21/10/2015'), ('21/10/2025', '32/10/2025'),
+                         ('9750.00', '90.000'), ('9750.00', '1.250'), ('9750.00', '1.255')):
+            with self.subTest(new=new):
+                self.setUp()
+                self.replace('ledger.csv', old, new)
+                self.assertIsNone(self.total('spending', 'spent'))
+                self.assertNotIn('money', self.paper()['tables'])
+
+    def test_an_unread_incident_hides_no_other(self):
+        self.write('incidents.csv', INCIDENTS + 'SI-3,03/11/2025,04/11/2025,,\nSI-4,31/11/2025,,,Local review\n')
+        self.assertIn('needs-attention', statuses(self.paper(), 'incidents'))
+        self.assertIn('not-known', statuses(self.paper(), 'incidents'))
+
+
+class StillPublishedTest(Report):
+    """The right answers that the rule could lose."""
+
+    def test_the_sample(self):
+        answer = self.answer(*YEAR)
+        self.assertEqual(answer['questions'], [])
+        self.assertEqual([rows(answer, table)['Total'][column] for table, column in (
+            ('attendance', 'present'), ('training', 'came'), ('spending', 'spent'),
+            ('actions_by_source', 'late_at_the_end'))], [12, 31, 16306681, 4])
+
+    def test_an_error_in_another_year(self):
+        self.add('training.csv', 'C0,Neglect,05/11/2024,Held,25,24,2O,3')
+        self.add('actions.csv', 'A0,Print leaflets,Executive,Police,01/05/2024,31/06/2024,01/07/2024,Done')
+        self.assertEqual((self.total('training', 'came'), self.total('actions_by_source', 'late_at_the_end')), (31, 4))
+
+    def test_an_error_in_another_table_or_column(self):
+        self.replace('training.csv', 'Held,25,24', 'Held,25,2x4')
+        self.assertEqual((self.total('training', 'came'), self.total('attendance', 'present')), (31, 12))
+
+    def test_plans_spare_rows_and_footers(self):
+        self.add('meetings.csv', 'M7,Executive,TBC,Planned')
+        self.add('training.csv', 'C4,Neglect,TBC,Planned,25,,,\nC5,,,,,,,')
+        self.add('actions.csv', 'A7,,,,,,,\nUpdated in March,,,,,,,')
+        self.add('attendance.csv', 'M8,Executive,14/05/2026,Police,TBC')
+        self.assertEqual([self.total('meetings', 'held'), self.total('attendance', 'present'),
+                          self.total('training', 'came'), self.total('actions_by_source', 'raised')], [5, 12, 31, 6])
+
+    def test_an_action_that_was_brought_forward(self):
+        self.add('actions.csv', 'A0,Print leaflets,Executive,Police,b/f,30/06/2026,,In progress')
+        self.assertEqual([self.total('actions_by_source', name) for name in ('open_at_the_start', 'raised')], [1, 6])
+
+    def test_a_later_return_revises_a_figure(self):
+        self.write('later-figures.csv', 'Ref,Indicator,Agency,2025-26 Q3,2025-26 Q4\nF1,Referrals,Council,460,400\n')
+        self.assertEqual(rows(self.answer(*YEAR), 'activity')['Referrals']['this_year'], 390 + 375 + 460 + 400)
+
+    def test_one_unreadable_figure_leaves_the_others(self):
+        self.replace('figures.csv', '55,61', '55,6 or 7')
+        self.assertEqual(rows(self.paper(), 'activity')['Referrals']['current'], 450)
+
+    def test_old_work_and_a_long_ledger(self):
+        self.add('actions.csv', 'A0,Print leaflets,Executive,Police,01/05/2015,30/06/2026,,In progress')
+        self.add('ledger.csv', '\n'.join(f'01/05/{year},Town Hall Rooms,Training,,10.00' for year in range(2014, 2025)))
+        self.assertEqual((self.total('actions_by_source', 'open_at_the_end'), self.total('spending', 'spent')),
+                         (6, 16306681))
+
+    def test_calculated_amounts(self):
+        self.replace('ledger.csv', '1840.50', '1840.5')
+        self.replace('ledger.csv', '9750.00', '9750.001')
+        self.assertEqual(self.total('spending', 'spent'), 16306681)
+
+    def test_finances_totals_confirm_a_payments_year(self):
+        self.replace('ledger.csv', '21/10/2025', '32/10/2025')
+        self.write('safeguard-year.txt', 'money spent in 2025-26 = £163,066.81\nmoney received in 2025-26 = £207,835\n')
+        self.assertEqual(self.total('spending', 'spent'), 16306681)
+
+
+if __name__ == '__main__':
+    unittest.main()
