@@ -46,24 +46,42 @@ safeguard_unnamed_child_find (SafeguardResult *result)
   return find_unnamed_facts (result);
 }
 
+/* Whether facts with no id may once have counted as a child of their own. */
+static gboolean
+may_have_asked (SafeguardResult *result)
+{
+  const GPtrArray *events = safeguard_history_get_events (result->context.history);
+
+  for (guint i = 0; safeguard_children_peek (result, 0) != NULL && i < events->len; i++)
+    if (safeguard_event_is_of_type (events->pdata[i], SAFEGUARD_EVENT_FACTS)
+        && safeguard_event_peek_particular (events->pdata[i], SAFEGUARD_FIELD_CHILD) == NULL)
+      return TRUE;
+
+  return FALSE;
+}
+
 void
 safeguard_unnamed_child_propose (const SafeguardIncidentPlan *self)
 {
   SafeguardEvent *entry = safeguard_unnamed_child_find (self->result);
 
-  if (entry == NULL)
+  if (entry == NULL && !may_have_asked (self->result))
     return;
 
   g_autoptr (GHashTable) done = safeguard_step_done_index (self->result);
-  g_autofree char *id = safeguard_item_make_id (STEP, NULL, safeguard_event_get_id (entry));
-  SafeguardEvent *tick = g_hash_table_lookup (done, id);
-  SafeguardItemParts parts = {.id = id,
+  SafeguardEvent *tick = g_hash_table_lookup (done, STEP);
+  SafeguardItemParts parts = {.id = STEP,
                               .act = SAFEGUARD_EVENT_STEP_DONE,
+                              .section = SAFEGUARD_SECTION_IMMEDIATE,
                               .urgency = SAFEGUARD_URGENCY_NEXT,
-                              .started_by = safeguard_event_get_id (entry)};
+                              .started_by = entry != NULL ? safeguard_event_get_id (entry) : NULL};
 
-  if (self->is_closed && tick == NULL)
-    return;
   safeguard_incident_item_complete (&parts, tick);
-  safeguard_incident_add_named_step (self, STEP, safeguard_event_get_id (entry), parts);
+  if (tick == NULL && (entry == NULL || self->is_closed))
+    {
+      parts.state = SAFEGUARD_ITEM_STATE_NOT_NEEDED;
+      parts.ended_because = entry == NULL ? "The entries with no id describe no child of their own."
+                                          : "The review is closed.";
+    }
+  safeguard_incident_add_immediate_step (self, STEP, parts);
 }
