@@ -52,6 +52,14 @@ class Amended(unittest.TestCase):
         feed = Feed(PLAN, '1 facts sexual-abuse').send(PLAN, '1 facts sexual-abuse=no')
         self.assertEqual(feed.having('protection-ended'), {'r9'})
 
+    def test_or_a_warning_about_the_family(self):
+        feed = Feed(PLAN, '1 facts self-harm domestic-abuse').send(PLAN, '1 facts self-harm')
+        self.assertEqual(feed.having('protection-ended'), {'r9'})
+
+    def test_or_danger_that_only_a_rejected_row_had(self):
+        feed = Feed(PLAN, '5 became-looked-after').send(PLAN, '5 became-looked-after immediate-danger')
+        self.assertEqual(feed.send(PLAN, '5 became-looked-after').having('danger-ended'), {'r9'})
+
     def test_but_not_if_a_new_row_ended_it(self):
         feed = Feed(PLAN, '2 facts immediate-danger')
         feed.send(PLAN, '2T10:00 facts immediate-danger ; 1 immediate-danger-ended')
@@ -164,6 +172,13 @@ class RejectedAmendments(unittest.TestCase):
     def test_a_row_that_began_care_stays_and_its_new_harm_is_read_today(self):
         feed = self.amend(PLAN, '5 became-looked-after', '5 became-looked-after sexual-abuse')
         self.assertEqual({'looked-after-first-review', 'read-row'} - feed.work, set())
+
+    def test_erased_text_does_not_come_back_as_a_note(self):
+        feed = Feed(PLAN, '1 contact-received reason="A call."')
+        feed.record.erase('r9', 'Asked', only=['reason'])
+        feed.send(PLAN, f'1 contact-received reason={TOLD} ref=7')
+        self.assertEqual((feed.having('rejected'), 'read-row' in feed.work), ({'r9'}, False))
+        self.assertNotIn('uncle', feed.record.to_json())
 
     def test_so_is_its_new_danger(self):
         self.assertTrue(self.amend(PLAN, '5 became-looked-after', '5 became-looked-after immediate-danger').danger)

@@ -63,6 +63,10 @@ class Closures(unittest.TestCase):
                       first_load(child(400), '400 child-protection-plan-began ; 300 case-closed').work)
         self.assertTrue(first_load(child(400), '400 referral-received ; 350 went-missing ; 300 case-closed').pressing)
 
+    def test_so_does_early_help(self):
+        feed = first_load(child(400), '300 early-help-began ; 290 no-further-action')
+        self.assertIn('early-help-review', feed.work)
+
     def test_an_episode_that_went_on_is_not_history(self):
         refused = f'{abuse(400)} ; 398 no-further-action'
         self.assertEqual([DISCUSSION in first_load(refused, f'{ago} referral-received').work for ago in (306, 305)],
@@ -132,6 +136,7 @@ class Checks(unittest.TestCase):
             with self.subTest(odd):
                 self.assertIn('check', Feed(CLOSED, odd, live=400).listed)
                 self.assertEqual(first_load(CLOSED, odd).listed, [])
+                self.assertNotIn('check', first_load(CLOSED, odd, '1 referral-received').listed)
 
     def test_an_areas_timescale_for_visits_questions_no_other_visit(self):
         pack = {'safeguard-pack': 1, 'id': 'ours', 'title': 'Our standards', 'overlays': 'kent',

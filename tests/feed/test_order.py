@@ -90,6 +90,20 @@ class Ties(unittest.TestCase):
         self.assertLessEqual(work(typed(history)), feed.work)
         self.assertTrue(feed.having('order-assumed'))
 
+    def test_routine_work_is_added_too(self):
+        self.assertEqual(Feed(child(9), '9 child-seen ; 2 placement-made ; 2 case-closed').work,
+                         {'ask-when-care-began'})
+
+    def test_a_deadline_outweighs_routine_work(self):
+        feed = Feed(child(400), '9 case-closed ; 9 referral-received',
+                    '2 looked-after-child-visited ; 2 went-missing ; 2 early-help-began')
+        self.assertEqual({'assessment', 'check-order'} - feed.work, set())
+
+    def test_danger_in_the_other_order_surfaces_even_if_that_order_is_not_taken(self):
+        feed = Feed(accepted(20), '9 facts immediate-danger ; 2 immediate-danger-ended ; 2 facts immediate-danger',
+                    f'2 contact-received ; 2 no-further-action {OK}')
+        self.assertEqual((feed.danger, {'assessment', 'check-order'} - feed.work), (True, set()))
+
     def test_no_guess_is_made_long_before_live_from(self):
         history = accepted(300), f'270 assessment-completed ; 269 case-closed {OK} ; 269 referral-received'
         self.assertEqual([Feed(*history, live=live).record.evaluate().status for live in (177, 176)],
