@@ -27,7 +27,7 @@ def spoil(heading, text):
     if re.fullmatch(r'\d\d/\d\d/\d{4}', text):
         return ['32' + text[2:], text[:3] + '13' + text[5:] + '0', text[:-2] + '52']
     if re.fullmatch(r'\d+\.\d\d', text):
-        return ['90.000', '1.250', text + ' or so?', '#REF!']
+        return ['90.000', '1.250', text + ' or so?', '#REF!', '']
     if re.fullmatch(r'[\d.]+', text):
         return [f'{text} or 7', '#VALUE!']
     return ['L', '?', '/', 'TBC'] if heading == 'Present' else []

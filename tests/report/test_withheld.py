@@ -49,7 +49,7 @@ class WithheldTest(Report):
 
     def test_money(self):
         for old, new in (('21/10/2025', '21/10/2052'), ('21/10/2025', '21/10/2015'), ('21/10/2025', '32/10/2025'),
-                         ('9750.00', '90.000'), ('9750.00', '1.250'), ('9750.00', '1.255')):
+                         ('9750.00', '90.000'), ('9750.00', '1.250'), ('9750.00', '1.255'), ('9750.00', '')):
             with self.subTest(new=new):
                 self.setUp()
                 self.replace('ledger.csv', old, new)
@@ -106,6 +106,10 @@ class StillPublishedTest(Report):
         self.add('ledger.csv', '\n'.join(f'01/05/{year},Town Hall Rooms,Training,,10.00' for year in range(2014, 2025)))
         self.assertEqual((self.total('actions_by_source', 'open_at_the_end'), self.total('spending', 'spent')),
                          (6, 16306681))
+
+    def test_a_row_with_no_money(self):
+        self.add('ledger.csv', '05/03/2026,Town Hall Rooms,Training,,0\n06/03/2026,Town Hall Rooms,Training,,-')
+        self.assertEqual(self.total('spending', 'spent'), 16306681)
 
     def test_calculated_amounts(self):
         self.replace('ledger.csv', '1840.50', '1840.5')

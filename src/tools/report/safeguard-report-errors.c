@@ -131,7 +131,7 @@ changes_other_figures (const SafeguardYearColumn *column, const SafeguardYearRem
   if (g_str_equal (column->kind, "figures"))
     return FALSE;
   if (remark->is_lost_row)
-    return !g_str_equal (column->kind, "fund");
+    return TRUE;
 
   return safeguard_year_column_needs_every_cell (column)
          && !g_str_equal (column->kind, "incidents");
