@@ -71,6 +71,11 @@ class Referrals(unittest.TestCase):
             with self.subTest(before):
                 self.assertTrue(is_checked(KEEPER, before, refer(RAPE), after))
 
+    def test_nor_does_a_suggestion_that_was_rejected(self):
+        note = f'note id=n text={RAPE.replace(" ", "_")}'
+        rejection = 'note-reviewed note=n sexual-abuse=rejected child-told=rejected'
+        self.assertTrue(is_checked(KEEPER, note, rejection, 'wait 60', refer(RAPE), 'no-further-action'))
+
     def test_what_each_decision_answers(self):
         for decision, answered in (('strategy-discussion', {NEGLECT, EXPLOITED, RAPE}),
                                    ('referral-decided', {NEGLECT, EXPLOITED}),
@@ -96,6 +101,15 @@ class Endings(unittest.TestCase):
             for words in RAPE, 'Needs met. He has been carrying drugs for older men.':
                 with self.subTest(event=event, words=words):
                     self.assertTrue(is_checked(PLAN, say(event, words)))
+
+    def test_only_this_episodes_report_explains_it(self):
+        closed = f'facts sexual-abuse id=r; referral-received; case-closed covers=r {APPROVED}; tick'
+        self.assertFalse(is_checked(KEEPER, closed, say('case-closed', RAPE)))
+        self.assertTrue(is_checked(KEEPER, closed, 'wait 400; referral-received', say('no-further-action', RAPE)))
+
+    def test_contacts_during_a_plan_start_no_episode(self):
+        contact = 'wait 1; contact-received; no-further-action'
+        self.assertFalse(is_checked(PLAN, contact, contact, say('child-in-need-plan-ended', NEGLECT)))
 
     def test_a_reason_that_looks_back_closes_it(self):
         for words in ('Referred in March for neglect: no food in the house and missed appointments. Both resolved.',
@@ -129,6 +143,11 @@ class StoredText(unittest.TestCase):
         self.assertTrue(has_check(record))
         record.add('facts', neglect=True)
         self.assertFalse(has_check(record))
+
+    def test_correcting_a_mistyped_old_date_brings_the_check(self):
+        record = refuse(330)
+        record.correct('r', 'Wrong month', at=TODAY - timedelta(9))
+        self.assertTrue(has_check(record))
 
     def test_erasing_the_reason_erases_its_facts(self):
         for how in {}, {'only': ['reason']}, {'only_replaced': True}:
