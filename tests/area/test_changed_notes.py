@@ -232,7 +232,8 @@ class WrongPupil(unittest.TestCase):
                     self.assertEqual(tasks(record), before)
 
     def test_new_harm_or_a_rejected_fact_is_checked_again(self):
-        for answer_, words in ('confirmed', ' Her dad punched her.'), ('rejected', ' She cried.'):
+        for answer_, words in (('confirmed', ' Her dad punched her.'), ('confirmed', ' Her dad does it too.'),
+                               ('rejected', ' Crying.')):
             record = self.confirm(child_told=answer_)
             self.assertNotIn('note-reviewed', tasks(record))
             record.correct('e2', 'More', text=self.WORDS + words)

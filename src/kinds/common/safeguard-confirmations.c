@@ -4,6 +4,7 @@
 #include "safeguard-case-facts-private.h"
 #include "safeguard-history-index-private.h"
 #include "safeguard-history-steal-private.h"
+#include "safeguard-nearest-private.h"
 #include "safeguard-next-step-private.h"
 #include "safeguard-note-review-private.h"
 #include "safeguard-plain-notes-private.h"
@@ -159,8 +160,33 @@ means_the_same (const SafeguardNode *one, const SafeguardNode *other)
   return a == b;
 }
 
-/* The checksums of each earlier text that was read just as its note is now. Each has a space and
- * the note's id after it. (transfer full) */
+/* Whether two texts differ only in their spelling, and by one added or removed word. The reader can
+ * miss what a longer change adds, such as another abuser. */
+static gboolean
+is_small_edit (const char *one, const char *other)
+{
+  if (one == NULL || other == NULL)
+    return FALSE;
+
+  g_auto (GStrv) old = g_str_tokenize_and_fold (one, NULL, NULL);
+  g_auto (GStrv) new = g_str_tokenize_and_fold (other, NULL, NULL);
+  guint n_old = g_strv_length (old), n_new = g_strv_length (new);
+  char **shorter = n_old < n_new ? old : new, **longer = n_old < n_new ? new : old;
+  guint n_extra = MAX (n_old, n_new) - MIN (n_old, n_new);
+
+  if (n_extra > 1)
+    return FALSE;
+  for (; *shorter != NULL; longer++)
+    if (g_str_equal (*shorter, *longer) || safeguard_nearly_spelt (*shorter, *longer))
+      shorter++;
+    else if (n_extra-- == 0)
+      return FALSE;
+
+  return TRUE;
+}
+
+/* The checksums of each earlier text that is nearly its note's, and was read in the same way. Each
+ * has a space and the note's id after it. (transfer full) */
 static GHashTable *
 list_rewordings (SafeguardHistory *history)
 {
@@ -179,7 +205,9 @@ list_rewordings (SafeguardHistory *history)
       if (reading == NULL || now == old || safeguard_node_get (reading, "not-read") != NULL
           || !means_the_same (safeguard_event_peek_field (old, "reading"), reading)
           || !means_the_same (safeguard_event_peek_field (old, "suggested"),
-                              safeguard_event_peek_field (now, "suggested")))
+                              safeguard_event_peek_field (now, "suggested"))
+          || !is_small_edit (safeguard_event_peek_particular (old, "text"),
+                             safeguard_event_peek_particular (now, "text")))
         continue;
 
       g_autofree char *checksum = safeguard_note_get_checksum (old);
