@@ -43,7 +43,9 @@ class UnnamedChild(unittest.TestCase):
 
     def test_a_tick_keeps_them_apart(self):
         incident = describe(BOY, {**GIRL, 'child': 'B'})
+        self.assertIn(b'Check whether they are about', incident.document('notification', 'html'))
         incident.add('step-done', step=questions(incident)[0].id)
+        self.assertNotIn(b'Check whether they are about', incident.document('notification', 'html'))
         self.assertEqual((list_sexes(incident), questions(incident)), ([['Male'], ['Female']], []))
 
     def test_facts_with_no_id_add_no_third_child(self):
@@ -56,6 +58,11 @@ class UnnamedChild(unittest.TestCase):
         self.assertEqual([item.started_by for item in questions(incident)], ['f'])
         incident.correct('f', 'The same child', child='A')
         self.assertEqual(questions(incident), [])
+
+    def test_an_age_with_no_id_is_not_given_to_a_named_child(self):
+        incident = describe({**GIRL, 'child': 'B'})
+        incident.add('facts', age=3)
+        self.assertEqual((list_sexes(incident), len(questions(incident))), ([[], ['Female']], 1))
 
     def test_one_child_is_not_questioned(self):
         for details in BOY, {**BOY, 'child': 'A'}:

@@ -6,5 +6,7 @@
 
 /* The first such entry, or NULL. Nothing shows whether it is about one of the named children. */
 SafeguardEvent *safeguard_unnamed_child_find (SafeguardResult *result);
+/* Whether there is one, and nobody has said that it is about a different child. */
+gboolean safeguard_unnamed_child_is_in_doubt (SafeguardResult *result);
 /* Adds a routine task that asks. */
 void safeguard_unnamed_child_propose (const SafeguardIncidentPlan *self);

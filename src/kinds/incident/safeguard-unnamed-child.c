@@ -31,6 +31,20 @@ find_unnamed_facts (SafeguardResult *result)
   return NULL;
 }
 
+/* For an incident in which only the details have an id. */
+static SafeguardEvent *
+find_unnamed_age (SafeguardResult *result)
+{
+  const GPtrArray *events = safeguard_history_get_events (result->context.history);
+
+  for (guint i = 0; i < events->len; i++)
+    if (safeguard_event_is_of_type (events->pdata[i], SAFEGUARD_EVENT_FACTS)
+        && safeguard_event_peek_particular (events->pdata[i], "age") != NULL)
+      return events->pdata[i];
+
+  return NULL;
+}
+
 SafeguardEvent *
 safeguard_unnamed_child_find (SafeguardResult *result)
 {
@@ -43,7 +57,16 @@ safeguard_unnamed_child_find (SafeguardResult *result)
     if (describes_unnamed_child (details->pdata[i]))
       return details->pdata[i];
 
-  return find_unnamed_facts (result);
+  return safeguard_children_peek (result, 0) != NULL ? find_unnamed_facts (result)
+                                                     : find_unnamed_age (result);
+}
+
+gboolean
+safeguard_unnamed_child_is_in_doubt (SafeguardResult *result)
+{
+  g_autoptr (GHashTable) done = safeguard_step_done_index (result);
+
+  return !g_hash_table_contains (done, STEP) && safeguard_unnamed_child_find (result) != NULL;
 }
 
 /* Whether facts with no id may once have counted as a child of their own. */
