@@ -36,6 +36,14 @@ class Closure(unittest.TestCase):
             result = evaluate(*steps)
             self.assertEqual((result.status, find(result).state, find(result).urgency), ('open', 'due', 'next'), steps)
 
+    def test_worrying_words_alone_leave_a_routine_task(self):
+        record = safeguard.Area.open('leeds', now='2026-03-20T12:00').create('dispute')
+        record.add('raised', by='school', parties=['school', 'local-authority'],
+                   challenge='He told his teacher that dad hit him with a belt.')
+        record.add('resolved', decision='upheld')
+        self.assertEqual([(item.id, item.urgency) for item in record.evaluate().checklist if item.state == 'due'],
+                         [('risk-not-known', 'next')])
+
     def test_the_answer_stays_as_done(self):
         for closure in 'withdrawn', 'resolved':
             result = evaluate(closure, 'at-risk-ended')
