@@ -29,6 +29,7 @@ typedef struct
   SafeguardEvent *news;    /* the harm that it reports, beyond that version; or NULL */
   gboolean is_disputed;    /* it disagrees with that version */
   gboolean has_harm;       /* it may report harm that the version does not */
+  gboolean has_doubt;      /* it may report harm in a value that @news cannot have */
   gboolean has_death;      /* it reports a death, which @news leaves out */
   gboolean has_danger;     /* its type or its fields report danger */
   gboolean has_text_danger;

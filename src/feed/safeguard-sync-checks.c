@@ -10,6 +10,9 @@
  * record. After that it is tried only at the end, so that the time stays linear. */
 #define RETRIES_PER_ROW 20
 
+/* After this many different errors, an unknown type gets no suggestions. */
+static constexpr guint N_ERRORS_WITH_ADVICE = 20;
+
 /* --- reading the rows */
 
 static gboolean
@@ -197,10 +200,9 @@ safeguard_sync_add_row (const SafeguardSync *self,
 
   if (event != NULL)
     safeguard_event_set_row_origin (
-        event,
-        (SafeguardRowOrigin){flags, self->times.live_from,
-                             row->is_unchanged ? safeguard_logged_row_get_arrival (row->logged)
-                                               : self->now.day});
+        event, (SafeguardRowOrigin){
+                   flags, self->times.live_from,
+                   safeguard_logged_row_find_arrival (row->logged, event, self->now.day)});
 
   return event;
 }
@@ -241,6 +243,13 @@ add_or_reject (SafeguardSync *self, SafeguardAreaRecord *trial, SafeguardSyncRow
   if (known != NULL)
     {
       row->rejection = g_error_copy (known);
+      return NULL;
+    }
+  if (g_hash_table_size (self->errors) >= N_ERRORS_WITH_ADVICE
+      && safeguard_row_types_find (&self->types, row->row.type)->fields == NULL)
+    {
+      safeguard_field_error (&row->rejection, SAFEGUARD_ERROR_UNKNOWN_EVENT, "type", NULL,
+                             "the record does not have that type of event");
       return NULL;
     }
   event = safeguard_sync_add_row (self, trial, row, type, &row->rejection);

@@ -11,6 +11,42 @@ settle (SafeguardSync *self, const GPtrArray *rows)
   safeguard_sync_settle_order (self);
 }
 
+static gboolean
+is_report (const SafeguardSyncRow *row)
+{
+  return row != NULL && row->event != NULL && row->row.role == SAFEGUARD_ROLE_REPORT
+         && !safeguard_event_is_of_type (row->event, SAFEGUARD_EVENT_NOTE);
+}
+
+/* Several reports can share one task, so losing one of them ends nothing that shows. This looks for
+ * a deleted report that came after another whose work is still for today. */
+static gboolean
+deletes_open_report (const SafeguardSync *self, SafeguardResult *with)
+{
+  if (with == NULL || !self->record->kind->is_about_child)
+    return FALSE;
+
+  const GPtrArray *items = safeguard_result_peek_plan (with)->items;
+  g_autoptr (GHashTable) by_id = safeguard_sync_index_rows (self->ordered);
+  SafeguardDayNumber latest = 0;
+
+  SAFEGUARD_SYNC_FOREACH (row, self->ordered)
+    if (row->is_deleted && is_report (row))
+      latest = MAX (latest, row->row.at.day);
+  for (guint i = 0; i < items->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);
+      const SafeguardSyncRow *start
+          = item->started_by != NULL ? g_hash_table_lookup (by_id, item->started_by) : NULL;
+
+      if (item->urgency >= SAFEGUARD_URGENCY_TODAY && is_report (start)
+          && start->row.at.day <= latest)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 void
 safeguard_sync_weigh_deletions (SafeguardSync *self)
 {
@@ -25,6 +61,8 @@ safeguard_sync_weigh_deletions (SafeguardSync *self)
 
   g_autoptr (SafeguardResult) with = safeguard_sync_evaluate (self, self->ordered, self->now.day);
 
+  if (deletes_open_report (self, with))
+    return;
   settle (self, rest);
 
   g_autoptr (SafeguardResult) without
@@ -83,39 +121,48 @@ evaluate_unamended (const SafeguardSync *self)
   return safeguard_sync_evaluate_sorted (self, rows, self->now.day);
 }
 
-/* Whether the row was rejected with danger that no event had, and no longer is. */
-static gboolean
-drops_unread_danger (const SafeguardSync *self, const SafeguardSyncRow *row)
+/* What the row reported while it was rejected, which no event had, and no longer reports. */
+static SafeguardLoss
+find_unread_loss (const SafeguardSync *self, const SafeguardSyncRow *row)
 {
   const SafeguardFeedMark *old = safeguard_sync_row_peek_mark (row);
   SafeguardFeedMark mark = SAFEGUARD_FEED_MARK_EMPTY;
 
   safeguard_sync_row_mark_unread (self, row, &mark);
+  if (old->rejected != NULL && old->has_danger && !mark.has_danger)
+    return SAFEGUARD_LOSS_OF_DANGER;
 
-  return old->rejected != NULL && old->has_danger && !mark.has_danger;
+  return old->unread != NULL && mark.unread == NULL ? SAFEGUARD_LOSS_OF_PROTECTION
+                                                    : SAFEGUARD_LOSS_NONE;
 }
 
 static void
 find_amendments (SafeguardSync *self)
 {
   g_autoptr (GPtrArray) amended = g_ptr_array_new ();
-  gboolean had_danger = FALSE;
+  SafeguardLoss unread = SAFEGUARD_LOSS_NONE;
 
   SAFEGUARD_SYNC_FOREACH (row, self->rows)
     if (is_amended (row))
       {
         g_ptr_array_add (amended, row);
-        had_danger |= drops_unread_danger (self, row);
+        SafeguardLoss own = find_unread_loss (self, row);
+
+        unread = MAX (unread, own);
       }
   if (amended->len == 0)
     return;
 
   g_autoptr (SafeguardResult) before = evaluate_unamended (self);
   g_autoptr (SafeguardResult) after = safeguard_sync_evaluate (self, self->ordered, self->now.day);
+  /* If the corrected row still reports it, there is new work. */
+  gboolean is_dropped = unread != SAFEGUARD_LOSS_NONE
+                        && !safeguard_sync_loses (self, after, before, SAFEGUARD_WORK_ANY);
   SafeguardLoss loss
-      = (had_danger || safeguard_sync_has_danger (before)) && !safeguard_sync_has_danger (after)
+      = (unread == SAFEGUARD_LOSS_OF_DANGER || safeguard_sync_has_danger (before))
+                && !safeguard_sync_has_danger (after)
             ? SAFEGUARD_LOSS_OF_DANGER
-        : safeguard_sync_loses (self, before, after, SAFEGUARD_WORK_PROTECTION)
+        : safeguard_sync_loses (self, before, after, SAFEGUARD_WORK_PROTECTION) || is_dropped
             ? SAFEGUARD_LOSS_OF_PROTECTION
             : SAFEGUARD_LOSS_NONE;
 

@@ -22,6 +22,7 @@ typedef struct
   GHashTable *by_day;    /* the same */
   SafeguardDayNumber at; /* the date of each evaluation */
   SafeguardResult *best;
+  guint n_splits; /* see screen_dates() */
 } Search;
 
 static void
@@ -356,6 +357,43 @@ try_date (Search *self, const Date *date)
     safeguard_sync_admit (sync, self->rows);
 }
 
+/* Tries @n dates in one evaluation, and then each half if that changes the work. If too many do, a
+ * task asks instead. */
+static void
+screen_dates (Search *self, Date *const *dates, guint n)
+{
+  if (n == 1)
+    {
+      try_date (self, dates[0]);
+      return;
+    }
+  for (guint i = 0; i < n; i++)
+    choose_order (dates[i], TRUE);
+
+  g_autoptr (SafeguardResult) other
+      = safeguard_sync_evaluate_sorted (self->sync, self->rows, self->at);
+  Change change = compare (self, other);
+
+  for (guint i = 0; i < n; i++)
+    choose_order (dates[i], FALSE);
+  if (!is_change (change))
+    return;
+  if (self->n_splits++ < SAFEGUARD_SYNC_MAX_TRIALS)
+    {
+      screen_dates (self, dates, n / 2);
+      screen_dates (self, dates + n / 2, n - n / 2);
+      return;
+    }
+  for (guint i = 0; i < n; i++)
+    SAFEGUARD_SYNC_FOREACH (row, dates[i]->moved)
+      {
+        row->is_order_assumed = TRUE;
+        row->is_order_asked = change.adds || change.adds_protection;
+        row->has_danger_if_moved
+            = safeguard_sync_has_danger (other) && !safeguard_sync_has_danger (self->best);
+      }
+}
+
 void
 safeguard_sync_settle_order (SafeguardSync *sync)
 {
@@ -364,6 +402,7 @@ safeguard_sync_settle_order (SafeguardSync *sync)
 
   g_auto (Search) self = {sync, g_ptr_array_copy (sync->ordered, NULL, NULL), g_ptr_array_new (),
                           g_hash_table_new_full (NULL, NULL, NULL, free_date)};
+  g_autoptr (GPtrArray) older = g_ptr_array_new ();
   guint n_tried = 0;
 
   list_dates (&self);
@@ -374,9 +413,15 @@ safeguard_sync_settle_order (SafeguardSync *sync)
   find_moved (&self);
   for (guint i = 0; i < self.dates->len; i++)
     {
-      const Date *date = self.dates->pdata[i];
+      Date *date = self.dates->pdata[i];
 
-      if (date->moved->len > 0 && n_tried++ < SAFEGUARD_SYNC_MAX_TRIALS)
+      if (date->moved->len == 0)
+        continue;
+      if (n_tried++ < SAFEGUARD_SYNC_MAX_TRIALS)
         try_date (&self, date);
+      else
+        g_ptr_array_add (older, date);
     }
+  if (older->len > 0)
+    screen_dates (&self, (Date **)older->pdata, older->len);
 }

@@ -25,6 +25,7 @@ typedef struct
   SafeguardEvent *old;         /* that version; or NULL */
   GPtrArray *facts;            /* the names of those that count as "yes" */
   gboolean has_death;
+  gboolean has_doubt;     /* a value that cannot be counted may report harm */
   const char *text;       /* the most serious one; or NULL */
   SafeguardProse reading; /* of that text */
   SafeguardMoment at;
@@ -133,17 +134,30 @@ read_text (News *self, const SafeguardNode *value)
 static void
 read_value (News *self, const SafeguardNode *value)
 {
-  if (value->kind != SAFEGUARD_NODE_SCALAR || g_str_has_prefix (value->key, "x-")
-      || g_str_equal (value->key, "id") || g_str_equal (value->key, "at")
-      || safeguard_sync_row_is_erased (self->row, value->key))
+  gboolean is_facts = g_str_equal (self->own_type->id, SAFEGUARD_EVENT_FACTS);
+  gboolean is_fact = find_fact (self, value->key) != NULL;
+
+  if (g_str_has_prefix (value->key, "x-") || g_str_equal (value->key, "id")
+      || g_str_equal (value->key, "at") || safeguard_sync_row_is_erased (self->row, value->key))
     return;
-  if (find_fact (self, value->key) != NULL)
+
+  /* In such a row, a column that nothing knows may hold a fact. */
+  gboolean is_stray = (is_facts || self->own_type->fields == NULL) && self->form != NULL
+                      && safeguard_fields_find (self->form, value->key) == NULL;
+
+  if (value->kind != SAFEGUARD_NODE_SCALAR)
+    self->has_doubt |= is_fact || is_stray;
+  else if (is_fact)
     read_fact (self, value);
   else if (read_answer (value) != 1)
-    read_text (self, value);
-  else if (g_str_equal (self->own_type->id, SAFEGUARD_EVENT_FACTS) && self->form != NULL
-           && safeguard_fields_find (self->form, value->key) == NULL)
+    {
+      read_text (self, value);
+      self->has_doubt |= is_stray && find_fact (self, value->text) != NULL;
+    }
+  else if (is_stray && is_facts)
     add_fact (self, get_rule ("unread-answer")->text);
+  else
+    self->has_doubt |= is_stray && self->old == NULL;
 }
 
 /* --- making its event */
@@ -283,6 +297,7 @@ read_news (const SafeguardSync *sync, const SafeguardSyncRow *row)
     add_fact (&self, get_rule ("danger")->text);
   stand_in->news = make_event (&self);
   stand_in->has_death = self.has_death;
+  stand_in->has_doubt = self.has_doubt;
   stand_in->has_harm
       = facts->len > 0 || self.reading >= SAFEGUARD_PROSE_HARM || is_new_report (&self);
   stand_in->has_text_danger = self.reading >= SAFEGUARD_PROSE_DANGER;
@@ -449,9 +464,14 @@ safeguard_sync_row_mark_unread (const SafeguardSync *sync,
   mark->is_earlier = row->event != NULL && !has_news;
   mark->has_danger
       |= !has_fact && (stand_in->has_danger || (stand_in->has_text_danger && !has_text));
-  mark->unread = stand_in->has_death               ? SAFEGUARD_UNREAD_DEATH
-                 : stand_in->has_harm && !has_news ? SAFEGUARD_UNREAD_HARM
-                                                   : NULL;
+  if (stand_in->has_death)
+    mark->unread = SAFEGUARD_UNREAD_DEATH;
+  else if (stand_in->has_doubt || (stand_in->has_harm && !has_news))
+    mark->unread = SAFEGUARD_UNREAD_HARM;
+  else if (sync->record->kind->is_about_child && !mark->is_earlier
+           && stand_in->own.role != SAFEGUARD_ROLE_IDENTITY
+           && stand_in->own.role != SAFEGUARD_ROLE_REPORT && begins_work (&stand_in->own))
+    mark->unread = SAFEGUARD_UNREAD_WORK;
 }
 
 static int

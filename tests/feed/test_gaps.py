@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """A missing, rejected or amended row ends no protection in silence. No event has the column `ref`."""
+import pathlib
 import re
+import tempfile
 import unittest
 
 from feeding import OK, PLAN, TOLD, Feed, abuse, accepted, area, child, list_open, rows
@@ -17,7 +19,7 @@ def list_dates(feed):
 class Missing(unittest.TestCase):
     def test_a_row_stays_until_accepted_if_losing_it_would_end_protection(self):
         for row in ('1 facts immediate-danger', '1 facts sexual-abuse', '1 contact-received', '5 became-looked-after',
-                    '1 fact immediate-danger=yes', '1 facts child-died ref=7'):
+                    '1 fact immediate-danger=yes', '1 facts child-died ref=7', '1 referral-received ref=7'):
             with self.subTest(row):
                 feed = Feed(PLAN, row)
                 before = feed.work, feed.record.revision
@@ -25,6 +27,11 @@ class Missing(unittest.TestCase):
                     self.assertEqual(feed.send(PLAN).having('to-decide'), {'r9'})
                     self.assertEqual((feed.work, feed.record.revision), before)
                 self.assertEqual(feed.send(PLAN, accept=['r9']).work, Feed(PLAN).work)
+
+    def test_or_if_it_shares_its_task_with_another_report(self):
+        for first, second in (5, 1), (1, 5):
+            kept = PLAN, f'{first} facts sexual-abuse'
+            self.assertEqual(Feed(*kept, f'{second} facts abuse id=x').send(*kept).having('to-decide'), {'x'})
 
     def test_or_would_delay_a_deadline(self):
         later = child(9), '3 referral-received id=b'
@@ -60,6 +67,10 @@ class Amended(unittest.TestCase):
         feed = Feed(PLAN, '5 became-looked-after').send(PLAN, '5 became-looked-after immediate-danger')
         self.assertEqual(feed.send(PLAN, '5 became-looked-after').having('danger-ended'), {'r9'})
 
+    def test_or_a_death_that_only_a_rejected_row_had(self):
+        self.assertEqual([Feed(PLAN, '1 facts child-died ref=7').send(PLAN, f'1 facts {fact}').table['r9'][1]
+                          for fact in ('neglect=no', 'child-died ref=8')], ['protection-ended', 'unknown-fact'])
+
     def test_but_not_if_a_new_row_ended_it(self):
         feed = Feed(PLAN, '2 facts immediate-danger')
         feed.send(PLAN, '2T10:00 facts immediate-danger ; 1 immediate-danger-ended')
@@ -93,6 +104,13 @@ class Rejected(unittest.TestCase):
             with self.subTest(row):
                 feed = Feed(PLAN, f'0 {row}')
                 self.assertEqual((feed.having('rejected'), tasks - feed.pressing), ({'r9'}, set()))
+
+    def test_harm_or_work_that_cannot_count_is_read_today(self):
+        for row in ({'type': 'facts', 'sexual-abuse': ['yes']}, {'type': 'facts', 'facts': {'sexual-abuse': 'yes'}},
+                    {'type': 'facts', 'category': 'sexual-abuse'}, {'type': 'fact', 'sexual-abuze': 'yes'},
+                    {'type': 'referral-received', 'ref': 7}, {'type': 'strategy-discussion', 'ref': 7}):
+            with self.subTest(row):
+                self.assertIn('read-row', Feed([*rows(PLAN), {**rows('1 note id=x')[0], **row}]).pressing)
 
     def test_a_no_or_routine_text_raises_no_alarm(self):
         for row in 'facts neglect=f abuse=0 ref=7', 'child-seen details="Seen at home, and doing well."':
@@ -195,6 +213,16 @@ class Figures(unittest.TestCase):
             for document in result.documents:
                 page = record.document(document.name, 'html', document.to).decode()
                 self.assertEqual(bool(re.search('row from the source was rejected', page)), is_marked, document.name)
+
+    def test_the_year_lists_a_data_error(self):
+        counts = []
+        for pounds in 'lots', '500':
+            record = Feed(f'90 received from=police pounds=13800 ; 60 spent heading=training pounds={pounds}',
+                          kind='fund').record
+            with tempfile.TemporaryDirectory() as folder:
+                record.save(pathlib.Path(folder, 'fund.json'))
+                counts.append(len(area().year(folder).table('faults')))
+        self.assertEqual(counts[0], counts[1] + 1)
 
 
 class Size(unittest.TestCase):

@@ -92,6 +92,16 @@ class Closures(unittest.TestCase):
                 self.assertEqual(bool(Feed(CLOSED, live=30, ago=1).send(CLOSED, row).work), counts)
                 self.assertEqual(Feed(CLOSED, row, live=30).work, set())
 
+    def test_a_small_amendment_or_a_rejection_is_no_new_arrival(self):
+        danger = '280 facts immediate-danger'
+        for change in 'ref=1', 'x-team=b':
+            with self.subTest(change):
+                late = Feed(CLOSED, ago=5, live=5).send(CLOSED, danger, ago=3)
+                self.assertTrue(late.send(f'{CLOSED} {change}', danger).danger)
+                old = Feed(CLOSED, danger, ago=5, live=5).send(CLOSED, f'{danger} {change}', ago=3)
+                self.assertEqual([old.danger, old.send(CLOSED, danger).danger], [False, False])
+        self.assertTrue(Feed(CLOSED, '280 facts neglect', ago=5, live=5).send(CLOSED, danger).danger)
+
     def test_live_from_cannot_move_later(self):
         feed = Feed(abuse(200), '190 case-closed', live=195)
         with self.assertRaises(safeguard.Error) as caught:

@@ -104,6 +104,11 @@ class Ties(unittest.TestCase):
                     f'2 contact-received ; 2 no-further-action {OK}')
         self.assertEqual((feed.danger, {'assessment', 'check-order'} - feed.work), (True, set()))
 
+    def test_many_later_ties_hide_no_earlier_one(self):
+        ties = (f'{ago} child-seen alone ; {ago} child-seen alone=no' for ago in range(60))
+        self.assertTrue(Feed('80 facts immediate-danger ; 70 immediate-danger-ended ; 70 facts immediate-danger',
+                             *ties).danger)
+
     def test_no_guess_is_made_long_before_live_from(self):
         history = accepted(300), f'270 assessment-completed ; 269 case-closed {OK} ; 269 referral-received'
         self.assertEqual([Feed(*history, live=live).record.evaluate().status for live in (177, 176)],

@@ -140,6 +140,10 @@ read_record (Reader *self, const char *file, SafeguardAreaRecord *record)
   if (safeguard_record_overlays_find_missing (record) != NULL)
     safeguard_office_warn (office, (SafeguardCellPlace){file},
                            "the record was kept under local rules that are not loaded");
+  if (safeguard_stored_has_rejected_rows (record))
+    safeguard_office_warn (office, (SafeguardCellPlace){file},
+                           "a row from the record's source was rejected, so the figures from this "
+                           "record may be incomplete");
   if (!g_str_equal (kind, "incident") && !g_str_equal (kind, "dispute"))
     {
       g_ptr_array_add (office->records->stored, g_object_ref (record));

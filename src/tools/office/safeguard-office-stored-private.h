@@ -10,6 +10,8 @@ gboolean safeguard_office_describe_incident (SafeguardYearIncident *incident, GE
 gboolean safeguard_stored_has_open_review (SafeguardResult *result);
 /* Evaluates @record at the end of the date of its last event. (transfer full) */
 SafeguardResult *safeguard_office_evaluate_stored (SafeguardAreaRecord *record, GError **error);
+/* Whether it is fed, and a row from its source is rejected. */
+gboolean safeguard_stored_has_rejected_rows (SafeguardAreaRecord *record);
 /* The fund of a fund record's result, with every entry. (transfer full) */
 SafeguardFund *safeguard_office_post_stored (SafeguardResult *result, GError **error);
 

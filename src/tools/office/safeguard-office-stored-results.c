@@ -4,6 +4,7 @@
 
 #include "safeguard-area-record-private.h"
 #include "safeguard-event-fields-private.h"
+#include "safeguard-feed-log-private.h"
 #include "safeguard-kind-fund-private.h"
 
 SafeguardResult *
@@ -22,6 +23,18 @@ safeguard_office_evaluate_stored (SafeguardAreaRecord *record, GError **error)
 
   return safeguard_area_record_evaluate_at (
       record, safeguard_moment_from_instant (safeguard_moment_end (&end)), G_MAXINT64, error);
+}
+
+gboolean
+safeguard_stored_has_rejected_rows (SafeguardAreaRecord *record)
+{
+  const GPtrArray *entries = safeguard_area_record_peek_entries (record);
+
+  for (guint i = 0; i < entries->len; i++)
+    if (safeguard_event_is_of_type (entries->pdata[i], SAFEGUARD_EVENT_ROW_REJECTED))
+      return TRUE;
+
+  return FALSE;
 }
 
 SafeguardFund *
