@@ -17,8 +17,9 @@ typedef struct
 
 typedef struct
 {
-  char *failure;    /* why the last night was not stored, with no full stop; or NULL */
-  GArray *unstored; /* of SafeguardUnstoredRows */
+  char *failure;                 /* why the last night was not stored, with no full stop; or NULL */
+  GArray *unstored;              /* of SafeguardUnstoredRows */
+  SafeguardDocument *unreported; /* what a killed night may not have reported; or NULL */
 
   /* The rest is about the last night that was accepted. */
   SafeguardMoment as_at;           /* when its rows first arrived. It may have no day */

@@ -39,6 +39,26 @@ read_moment (const SafeguardNode *root, const char *key)
                                                                             : SAFEGUARD_MOMENT_NONE;
 }
 
+/* Returns NULL unless the member is a map. (transfer full) */
+static SafeguardDocument *
+copy_map (const SafeguardNode *root, const char *key)
+{
+  const SafeguardNode *map = safeguard_node_get (root, key);
+
+  return map != NULL && map->kind == SAFEGUARD_NODE_MAP
+             ? safeguard_document_copy_except ("state", map, (const char *const[]){NULL})
+             : NULL;
+}
+
+static void
+add_map (SafeguardJson *json, const char *key, const SafeguardDocument *map)
+{
+  if (map == NULL)
+    return;
+  safeguard_json_set_name (json, key);
+  safeguard_node_append_json (safeguard_document_get_root (map), json);
+}
+
 gboolean
 safeguard_night_state_read (SafeguardNightState *self, const char *text)
 {
@@ -51,16 +71,14 @@ safeguard_night_state_read (SafeguardNightState *self, const char *text)
   g_autoptr (SafeguardDocument) document
       = safeguard_document_read_record ("state", text, strlen (text), NULL);
   const SafeguardNode *root = document != NULL ? safeguard_document_get_root (document) : NULL;
-  const SafeguardNode *measurements = safeguard_node_get (root, "measurements");
 
   if (g_strcmp0 (safeguard_node_say (root, FORMAT_KEY), "1") != 0)
     return FALSE;
   self->failure = g_strdup (safeguard_node_say (root, "failure"));
   self->as_at = read_moment (root, "as-at");
   self->stale_from = read_moment (root, "stale-from").day;
-  if (measurements != NULL && measurements->kind == SAFEGUARD_NODE_MAP)
-    self->measurements
-        = safeguard_document_copy_except ("state", measurements, (const char *const[]){NULL});
+  self->measurements = copy_map (root, "measurements");
+  self->unreported = copy_map (root, "unreported");
   SAFEGUARD_NODE_FOREACH (rows, safeguard_node_get (root, "unstored"))
     if (safeguard_node_say (rows, "record") != NULL)
       safeguard_night_state_add_unstored (
@@ -92,11 +110,8 @@ safeguard_night_state_to_json (const SafeguardNightState *self)
       safeguard_json_end_object (json);
     }
   safeguard_json_end_array (json);
-  if (self->measurements != NULL)
-    {
-      safeguard_json_set_name (json, "measurements");
-      safeguard_node_append_json (safeguard_document_get_root (self->measurements), json);
-    }
+  add_map (json, "measurements", self->measurements);
+  add_map (json, "unreported", self->unreported);
   safeguard_json_end_object (json);
 
   return safeguard_json_to_text (json);
@@ -107,6 +122,7 @@ safeguard_night_state_clear (SafeguardNightState *self)
 {
   g_clear_pointer (&self->failure, g_free);
   g_clear_pointer (&self->unstored, g_array_unref);
+  g_clear_pointer (&self->unreported, safeguard_document_unref);
   g_clear_pointer (&self->measurements, safeguard_document_unref);
 }
 

@@ -47,6 +47,7 @@ typedef struct
 typedef enum
 {
   SAFEGUARD_ROW_CELL_PROSE,
+  SAFEGUARD_ROW_CELL_NOTE, /* prose that the row must have */
   SAFEGUARD_ROW_CELL_ID,
   SAFEGUARD_ROW_CELL_WORD,
   SAFEGUARD_ROW_CELL_ANSWER,
@@ -86,7 +87,9 @@ typedef struct
   guint n_retracted;
   gboolean is_order_assumed;
   gboolean history_ended_protection, amendment_ended_danger, amendment_ended_protection;
-  const char *new_id; /* if it is omitted, a new record that looks like it; or NULL */
+  const char *new_id;  /* if it is omitted, a new record that looks like it; or NULL */
+  gboolean is_respelt; /* that id differs from its own only in zeros, case or marks */
+  gboolean is_covered; /* that record has a row with the type and date of each of its own */
 } SafeguardPlannedRecord;
 
 typedef struct
@@ -94,7 +97,7 @@ typedef struct
   char *record, *row; /* each may be NULL */
   const char *outcome;
   const char *why; /* static or interned */
-  char *problem;   /* or NULL */
+  char *problem;   /* NULL only for a missing row that is kept */
 } SafeguardNightProblem;
 
 /* The records that have recent rows of one type, and those that would lose one. */
@@ -194,6 +197,8 @@ void safeguard_night_add_problem (SafeguardNight *self,
 void safeguard_night_add_failure (SafeguardNight *self,
                                   SafeguardPlannedRecord *record,
                                   const GError *error);
+/* The parts of the report that a repeat of the night could not work out again. (transfer full) */
+SafeguardDocument *safeguard_night_list_unreported (const SafeguardNight *self);
 void safeguard_night_problem_clear (gpointer self);
 /* (transfer full) */
 char *safeguard_night_report (const SafeguardNight *self);

@@ -14,6 +14,9 @@ typedef struct
 static constexpr Limit MAX_LOST_ROWS = {3, 10};
 static constexpr Limit MAX_LOSING_RECORDS = {5, 2};
 static constexpr Limit MAX_ENDED_STAGES = {10, 20};
+static constexpr Limit MAX_LOST_VALUES = {5, 20};
+/* Two machines' clocks can differ by this much. */
+static constexpr gint64 CLOCK_ERROR_SECONDS = 3600;
 
 static const char *const date_orders[] = {
     [SAFEGUARD_DATES_NOT_KNOWN] = NULL,
@@ -81,19 +84,20 @@ safeguard_night_list_known_gaps (const SafeguardNight *self)
   return ids;
 }
 
-/* A small feed can have the same rows for days, so its file's time counts too. (transfer full) */
-static char *
-identify_export (const SafeguardSource *source)
+static gint64
+get_last_exported (const SafeguardNight *self)
 {
-  return g_strdup_printf ("%s %" G_GINT64_FORMAT, source->digest, source->exported);
+  const char *text = get_last_text (self, "exported");
+
+  return text != NULL ? g_ascii_strtoll (text, NULL, 10) : 0;
 }
 
+/* A small feed can have the same rows for days, so its file's time counts too. */
 gboolean
 safeguard_night_is_repeat (const SafeguardNight *self)
 {
-  g_autofree char *export = identify_export (&self->source);
-
-  return g_strcmp0 (get_last_text (self, "export"), export) == 0;
+  return g_strcmp0 (get_last_text (self, "digest"), self->source.digest) == 0
+         && self->source.exported <= get_last_exported (self);
 }
 
 /* (transfer container) */
@@ -112,6 +116,12 @@ sort_keys (GHashTable *table)
   return keys;
 }
 
+static guint
+count_values (const SafeguardSourceTable *table, const char *column)
+{
+  return GPOINTER_TO_UINT (g_hash_table_lookup (table->columns, column));
+}
+
 static void
 write_table (const SafeguardSourceTable *table, SafeguardJson *json)
 {
@@ -120,11 +130,12 @@ write_table (const SafeguardSourceTable *table, SafeguardJson *json)
   safeguard_json_set_name (json, table->name);
   safeguard_json_begin_object (json);
   safeguard_json_add_integer (json, "rows", table->n_rows);
-  safeguard_json_begin_list (json, "used-columns");
+  safeguard_json_add_integer (json, "repeats", table->n_repeats);
+  safeguard_json_set_name (json, "values");
+  safeguard_json_begin_object (json);
   for (guint i = 0; i < columns->len; i++)
-    if (g_hash_table_lookup (table->columns, columns->pdata[i]) != NULL)
-      safeguard_json_put_text (json, columns->pdata[i]);
-  safeguard_json_end_array (json);
+    safeguard_json_add_integer (json, columns->pdata[i], count_values (table, columns->pdata[i]));
+  safeguard_json_end_object (json);
   safeguard_json_end_object (json);
 }
 
@@ -138,11 +149,11 @@ static void
 write_measurements (gpointer night, SafeguardJson *json)
 {
   const SafeguardNight *self = night;
-  g_autofree char *export = identify_export (&self->source);
   g_autoptr (GPtrArray) stages = sort_keys (self->tally.open);
 
   safeguard_json_begin_object (json);
-  safeguard_json_add_text (json, "export", export);
+  safeguard_json_add_text (json, "digest", self->source.digest);
+  safeguard_json_add_integer (json, "exported", self->source.exported);
   safeguard_json_add_optional_text (json, "dates", date_orders[self->source.date_order]);
   safeguard_json_set_name (json, "tables");
   safeguard_json_begin_object (json);
@@ -184,21 +195,43 @@ find_table (const SafeguardSource *source, const char *name)
   return NULL;
 }
 
+/* A failed join empties a column, and leaves its heading. */
+static void
+judge_column (SafeguardNight *self,
+              const SafeguardSourceTable *table,
+              const SafeguardNode *column,
+              guint n_rows_before)
+{
+  guint n_before = read_count (column), n_now = count_values (table, column->key);
+  /* A table with fewer rows has fewer values too. */
+  guint n_expected = table->n_rows < n_rows_before
+                         ? (guint)((guint64)n_before * table->n_rows / n_rows_before)
+                         : n_before;
+
+  if (n_before > 0 && !g_hash_table_contains (table->columns, column->key))
+    safeguard_hold_reasons_add (self->reasons, "column-gone", "%s no longer has the column '%s'",
+                                table->name, column->key);
+  else if (n_now < n_expected && exceeds (n_expected - n_now, n_expected, MAX_LOST_VALUES))
+    safeguard_hold_reasons_add (self->reasons, "column-emptied",
+                                "%s has %u values in the column '%s', but had %u", table->name,
+                                n_now, column->key, n_before);
+}
+
 static void
 judge_table (SafeguardNight *self, const SafeguardNode *last)
 {
   const SafeguardSourceTable *table = find_table (&self->source, last->key);
-  guint n_before = read_count (safeguard_node_get (last, "rows"));
-  guint n_now = table != NULL ? table->n_rows + self->tally.n_accepted_rows : 0;
+  guint n_lines = read_count (safeguard_node_get (last, "rows"));
+  guint n_before = n_lines - MIN (n_lines, read_count (safeguard_node_get (last, "repeats")));
+  guint n_given = table != NULL ? table->n_rows - table->n_repeats : 0;
+  guint n_now = n_given + self->tally.n_accepted_rows;
 
   if (n_now < n_before && (n_now == 0 || safeguard_rows_are_many (n_before - n_now, n_before)))
     safeguard_hold_reasons_add (self->reasons, "shrunk", "%s has %u rows, but had %u", last->key,
-                                table != NULL ? table->n_rows : 0, n_before);
-  SAFEGUARD_NODE_FOREACH (column, table != NULL ? safeguard_node_get (last, "used-columns") : NULL)
-    if (column->kind == SAFEGUARD_NODE_SCALAR
-        && !g_hash_table_contains (table->columns, column->text))
-      safeguard_hold_reasons_add (self->reasons, "column-gone", "%s no longer has the column '%s'",
-                                  last->key, column->text);
+                                n_given, n_before);
+  SAFEGUARD_NODE_FOREACH (column, table != NULL ? safeguard_node_get (last, "values") : NULL)
+    if (column->key != NULL)
+      judge_column (self, table, column, n_lines);
 }
 
 /* In a small feed, a few rows can be most of them. */
@@ -243,8 +276,7 @@ judge_records (SafeguardNight *self)
   if (tally->n_respelt_ids > 0 || exceeds (tally->n_moved, tally->n_stored, MAX_LOSING_RECORDS)
       || is_most (tally->n_moved, tally->n_stored))
     safeguard_hold_reasons_add (self->reasons, "ids-changed",
-                                "new ids look like those of omitted records (%u in all), so those "
-                                "records would be replaced",
+                                "new ids look like those of omitted records (%u in all)",
                                 tally->n_respelt_ids + tally->n_moved);
   else if (exceeds (tally->n_omitted_open, tally->n_stored, MAX_LOSING_RECORDS))
     safeguard_hold_reasons_add (self->reasons, "records-omitted",
@@ -306,6 +338,10 @@ safeguard_night_judge (SafeguardNight *self)
   SAFEGUARD_NODE_FOREACH (table, get_last (self, "tables"))
     if (table->key != NULL)
       judge_table (self, table);
+  if (self->source.exported != 0 && !safeguard_night_is_repeat (self)
+      && self->source.exported + CLOCK_ERROR_SECONDS < get_last_exported (self))
+    safeguard_hold_reasons_add (self->reasons, "older",
+                                "the export is older than the last one that was accepted");
   judge_dates (self);
   judge_records (self);
   judge_rows (self);

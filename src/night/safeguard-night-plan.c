@@ -157,19 +157,19 @@ is_accepted (const SafeguardNight *self, const char *id)
   return self->options->accepted != NULL && g_strv_contains (self->options->accepted, id);
 }
 
-/* Whether a new record has as many rows as the omitted record @id, and any danger that it has. */
+/* Siblings can have the same rows, so only another spelling of its id takes over rows that protect
+ * a child. */
 static gboolean
 is_replaced (const SafeguardNight *self, const char *id)
 {
   const SafeguardPlannedRecord *old = g_hash_table_lookup (self->by_id, id);
 
-  if (old == NULL || old->new_id == NULL)
+  if (old == NULL || !old->is_respelt || !old->is_covered)
     return FALSE;
 
   const SafeguardPlannedRecord *successor = g_hash_table_lookup (self->by_id, old->new_id);
-  const SafeguardSourceRecord *given = g_hash_table_lookup (self->source.by_id, old->new_id);
 
-  return given->n_rows >= old->n_rows && (successor->in_danger || !old->in_danger);
+  return successor->in_danger || !old->in_danger;
 }
 
 static SafeguardMissingRows
@@ -492,6 +492,33 @@ remember_omitted (Planner *self, SafeguardPlannedRecord *planned, const Safeguar
   }
 }
 
+/* Whether @log has a row with the type and date of each row of @old. */
+static gboolean
+covers (const SafeguardNight *self, const SafeguardFeedLog *log, const SafeguardPlannedRecord *old)
+{
+  g_autoptr (SafeguardAreaRecord) record
+      = safeguard_area_load_file (self->options->area, old->path, NULL);
+  g_autoptr (GHashTable) keys = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_auto (SafeguardFeedLog) old_log = {NULL};
+
+  if (record == NULL || !safeguard_area_record_is_fed (record))
+    return FALSE;
+  SAFEGUARD_FEED_LOG_FOREACH_CURRENT (row, log)
+  {
+    g_hash_table_add (keys, make_day_key (row->version, 0));
+  }
+  safeguard_feed_log_init (&old_log, SAFEGUARD_RECORD (record)->events);
+  SAFEGUARD_FEED_LOG_FOREACH_CURRENT (row, &old_log)
+  {
+    g_autofree char *key = make_day_key (row->version, 0);
+
+    if (!g_hash_table_contains (keys, key))
+      return FALSE;
+  }
+
+  return TRUE;
+}
+
 static void
 find_old_id (Planner *self, const SafeguardPlannedRecord *planned, SafeguardAreaRecord *record)
 {
@@ -499,21 +526,24 @@ find_old_id (Planner *self, const SafeguardPlannedRecord *planned, SafeguardArea
   SafeguardPlannedRecord *old = g_hash_table_lookup (self->omitted_ids, id_key);
   g_auto (SafeguardFeedLog) log = {NULL};
 
+  safeguard_feed_log_init (&log, SAFEGUARD_RECORD (record)->events);
   if (old != NULL)
     {
       old->new_id = planned->id;
+      old->is_respelt = TRUE;
+      old->is_covered = covers (self->night, &log, old);
       self->night->tally.n_respelt_ids++;
       return;
     }
-  safeguard_feed_log_init (&log, SAFEGUARD_RECORD (record)->events);
   SAFEGUARD_FEED_LOG_FOREACH_CURRENT (row, &log)
   {
     g_autofree char *key = make_row_key (row);
 
     old = g_hash_table_lookup (self->omitted_rows, key);
-    if (old == NULL || old->new_id != NULL)
+    if (old == NULL || old->new_id != NULL || !covers (self->night, &log, old))
       continue;
     old->new_id = planned->id;
+    old->is_covered = TRUE;
     self->night->tally.n_moved++;
     return;
   }
@@ -664,7 +694,7 @@ discount_repeats (SafeguardSource *source, const char *id, guint n_distinct)
   const SafeguardSourceRecord *given = g_hash_table_lookup (source->by_id, id);
 
   if (given != NULL && source->row_table != NULL)
-    source->row_table->n_rows -= given->n_rows - n_distinct;
+    source->row_table->n_repeats += given->n_rows - n_distinct;
 }
 
 static gboolean
@@ -770,7 +800,7 @@ plan_replaced (Planner *self, SafeguardPlannedRecord *planned)
 {
   SafeguardNight *night = self->night;
 
-  if (night->is_released)
+  if (night->is_released && planned->is_covered)
     {
       /* The record was counted when it was found to be omitted. */
       g_autoptr (GHashTable) counted = night->tally.open;

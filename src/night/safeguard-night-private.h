@@ -21,7 +21,8 @@ typedef struct
 {
   char *name; /* for the report, such as "the file" */
   guint n_rows;
-  GHashTable *columns; /* from each heading to whether any row has a value there */
+  guint n_repeats;     /* of those rows. Only a `row_table` has any */
+  GHashTable *columns; /* from each heading to the number of rows that have a value there */
 } SafeguardSourceTable;
 
 /* A line that is no record's row. Its text is never kept, because it may be part of a note. */
@@ -30,6 +31,7 @@ typedef struct
   char *place;         /* such as "line 7" */
   const char *problem; /* static */
   gboolean has_danger;
+  gboolean may_be_row; /* it is not plainly part of a note, so lists are incomplete without it */
 } SafeguardStrayLine;
 
 typedef struct

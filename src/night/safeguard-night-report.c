@@ -2,6 +2,7 @@
 /* Gathers a night's problems, and writes its report as JSON. */
 #include "safeguard-night-internal.h"
 
+#include "safeguard-document-write-private.h"
 #include "safeguard-error-parts-private.h"
 
 static gboolean
@@ -82,7 +83,7 @@ write_problems (const SafeguardNight *self, SafeguardJson *json)
           = &g_array_index (self->problems, SafeguardNightProblem, i);
 
       /* A held night keeps every row, so there is nothing to decide about one yet. */
-      if (!is_held (self) || !g_str_equal (problem->outcome, "to-decide"))
+      if (!is_held (self) || problem->problem != NULL)
         write_problem (problem, json);
     }
   safeguard_json_end_array (json);
@@ -174,9 +175,11 @@ typedef enum
 {
   OMITTED,
   ORDER_ASSUMED,
+  /* Only the night that changes a record can tell that it belongs in the rest. */
   DANGER_ENDED,
   PROTECTION_ENDED,
   HISTORY_ENDED,
+  REPLACED,
   N_LISTS,
 } List;
 
@@ -193,24 +196,53 @@ is_in_list (const SafeguardNight *self, const SafeguardPlannedRecord *record, Li
     return record->amendment_ended_danger;
   if (list == PROTECTION_ENDED)
     return record->amendment_ended_protection && !record->amendment_ended_danger;
+  if (list == HISTORY_ENDED)
+    return record->history_ended_protection;
 
-  return record->history_ended_protection;
+  return record->new_id != NULL && record->n_retracted > 0;
+}
+
+/* Each list also has the records that a killed night left unreported. */
+static void
+write_lists (const SafeguardNight *self, List first, SafeguardJson *json)
+{
+  static const char *const names[N_LISTS]
+      = {"omitted", "order_assumed", "danger_ended", "protection_ended", "history_ended_protection",
+         "replaced"};
+  const SafeguardNode *unreported
+      = self->last.unreported != NULL ? safeguard_document_get_root (self->last.unreported) : NULL;
+
+  for (List list = first; list < N_LISTS; list++)
+    {
+      g_autoptr (GHashTable) earlier = g_hash_table_new (g_str_hash, g_str_equal);
+
+      SAFEGUARD_NODE_FOREACH (id, safeguard_node_get (unreported, names[list]))
+        if (id->kind == SAFEGUARD_NODE_SCALAR)
+          g_hash_table_add (earlier, (gpointer)id->text);
+      safeguard_json_begin_list (json, names[list]);
+      for (guint i = 0; i < self->records->len; i++)
+        {
+          const SafeguardPlannedRecord *record = self->records->pdata[i];
+
+          if (is_in_list (self, record, list) || g_hash_table_contains (earlier, record->id))
+            safeguard_json_put_text (json, record->id);
+        }
+      safeguard_json_end_array (json);
+    }
 }
 
 static void
-write_lists (const SafeguardNight *self, SafeguardJson *json)
+write_unreported (gpointer night, SafeguardJson *json)
 {
-  static const char *const names[N_LISTS] = {"omitted", "order_assumed", "danger_ended",
-                                             "protection_ended", "history_ended_protection"};
+  safeguard_json_begin_object (json);
+  write_lists (night, DANGER_ENDED, json);
+  safeguard_json_end_object (json);
+}
 
-  for (List list = 0; list < N_LISTS; list++)
-    {
-      safeguard_json_begin_list (json, names[list]);
-      for (guint i = 0; i < self->records->len; i++)
-        if (is_in_list (self, self->records->pdata[i], list))
-          safeguard_json_put_text (json, ((SafeguardPlannedRecord *)self->records->pdata[i])->id);
-      safeguard_json_end_array (json);
-    }
+SafeguardDocument *
+safeguard_night_list_unreported (const SafeguardNight *self)
+{
+  return safeguard_document_write ("state", write_unreported, (gpointer)self, NULL);
 }
 
 static void
@@ -239,7 +271,7 @@ safeguard_night_report (const SafeguardNight *self)
   write_hold (self, json);
   write_problems (self, json);
   write_counts (self, json);
-  write_lists (self, json);
+  write_lists (self, OMITTED, json);
   safeguard_json_add_items (json, "unread_sheets", self->source.unread_sheets, write_text);
   safeguard_json_add_boolean (json, "month_first",
                               self->source.date_order == SAFEGUARD_DATES_MONTH_FIRST

@@ -32,8 +32,8 @@ add_unstored (const SafeguardNight *self, SafeguardNightState *state)
     {
       const SafeguardStrayLine *line = &g_array_index (self->source.strays, SafeguardStrayLine, i);
 
-      if (line->has_danger)
-        safeguard_night_state_add_unstored (state, line->place, NULL, TRUE);
+      if (line->has_danger || (line->may_be_row && state->unstored->len < MAX_UNSTORED))
+        safeguard_night_state_add_unstored (state, line->place, NULL, line->has_danger);
     }
   for (guint i = 0; i < self->records->len; i++)
     {
@@ -94,6 +94,8 @@ safeguard_night_write_state (const SafeguardNight *self, const char *failure, GE
   add_unstored (self, &state);
   if (failure != NULL)
     add_earlier_news (self->last.unstored, &state);
+  if (failure != NULL && self->last.unreported != NULL)
+    state.unreported = safeguard_document_ref (self->last.unreported);
 
   char *text = safeguard_night_state_to_json (&state);
   g_autoptr (GBytes) content = g_bytes_new_take (text, strlen (text));
@@ -189,7 +191,10 @@ gboolean
 safeguard_night_write (SafeguardNight *self, GError **error)
 {
   g_autoptr (GError) failure = NULL;
+  SafeguardDocument *unreported = safeguard_night_list_unreported (self);
 
+  g_clear_pointer (&self->last.unreported, safeguard_document_unref);
+  self->last.unreported = unreported;
   if (!safeguard_night_write_state (self, UNFINISHED, error))
     return FALSE;
   for (guint i = 0; i < self->records->len; i++)

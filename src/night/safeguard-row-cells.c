@@ -30,7 +30,7 @@ safeguard_field_get_cell_use (const SafeguardField *field)
       || field->type == SAFEGUARD_FIELD_POUNDS)
     return SAFEGUARD_ROW_CELL_NUMBER;
 
-  return SAFEGUARD_ROW_CELL_PROSE;
+  return field->is_required ? SAFEGUARD_ROW_CELL_NOTE : SAFEGUARD_ROW_CELL_PROSE;
 }
 
 /* --- dates and times */
@@ -207,6 +207,12 @@ safeguard_row_cells_read (SafeguardRowCells *self,
   char number[G_ASCII_DTOSTR_BUF_SIZE];
 
   g_string_truncate (out, 0);
+  /* A note may say only "None" or "N/A". */
+  if (use == SAFEGUARD_ROW_CELL_NOTE && cell.length == 0 && g_ascii_isalpha (*field)
+      && !g_str_equal (field, "NULL"))
+    cell.length = strlen (field);
+  if (use == SAFEGUARD_ROW_CELL_NOTE)
+    use = SAFEGUARD_ROW_CELL_PROSE;
   if (cell.length == 0)
     return TRUE;
   /* In prose, an opening quotation mark is not a spreadsheet's sign that the cell is text. */

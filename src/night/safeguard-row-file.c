@@ -36,7 +36,7 @@ typedef struct
   GPtrArray *names; /* of the columns, each empty if it has no heading. NULL before any headings */
   guint columns[N_REQUIRED];
   GHashTable *types; /* from the text in the column `type` to its EventType */
-  gboolean *is_used; /* for each column, whether any row has a value there */
+  guint *n_values;   /* for each column */
   guint n_lines;     /* of data, so far */
   guint n_short;     /* the lines that have fewer cells than the headings */
 } Table;
@@ -125,14 +125,15 @@ end_table (Reader *self)
        i++)
     {
       const char *name = table->names->pdata[i];
+      guint n_before = GPOINTER_TO_UINT (g_hash_table_lookup (self->whole->columns, name));
 
-      if (*name != '\0' && g_hash_table_lookup (self->whole->columns, name) == NULL)
+      if (*name != '\0')
         g_hash_table_insert (self->whole->columns, g_strdup (name),
-                             GINT_TO_POINTER (table->is_used[i]));
+                             GUINT_TO_POINTER (n_before + table->n_values[i]));
     }
   g_clear_pointer (&table->names, g_ptr_array_unref);
   g_clear_pointer (&table->types, g_hash_table_unref);
-  g_free (table->is_used);
+  g_free (table->n_values);
   *table = (Table){NULL};
 }
 
@@ -145,7 +146,7 @@ begin_table (Reader *self, const SafeguardExtractRow *row, GError **error)
   end_table (self);
   *table = (Table){.names = g_ptr_array_new_with_free_func (g_free),
                    .types = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free),
-                   .is_used = g_new0 (gboolean, row->n_held)};
+                   .n_values = g_new0 (guint, row->n_held)};
   find_headings (row, table->columns);
   self->has_table = TRUE;
   for (guint i = 0; i < row->n_held; i++)
@@ -372,7 +373,8 @@ has_danger (Reader *self, const SafeguardExtractRow *row)
 static void
 add_stray (Reader *self, const SafeguardExtractRow *row, const char *problem)
 {
-  SafeguardStrayLine stray = {name_line (self, row->line), problem, has_danger (self, row)};
+  SafeguardStrayLine stray = {name_line (self, row->line), problem, has_danger (self, row),
+                              row->fault != NULL || row->n_held >= N_REQUIRED};
 
   g_array_append_val (self->source->strays, stray);
 }
@@ -423,7 +425,7 @@ write_row (Reader *self, const SafeguardExtractRow *row, const EventType *type, 
       if (is_read && *name != '\0' && !g_str_equal (name, UNREADABLE))
         {
           safeguard_json_add_text (json, name, self->cell->str);
-          table->is_used[i] = TRUE;
+          table->n_values[i]++;
           continue;
         }
       if (unreadable == NULL)
@@ -481,6 +483,24 @@ is_cut (const Reader *self, const SafeguardExtractRow *row)
          || (row->n_fields <= table->columns[AT] + 1 && !is_date (row, table->columns[AT]));
 }
 
+/* A note that opens a quotation mark, and does not close it, takes in the lines below. */
+static gboolean
+has_swallowed_row (Reader *self, const SafeguardExtractRow *row)
+{
+  g_autoptr (SafeguardExtract) below
+      = row->n_lines > 1 ? safeguard_extract_read_below (self->extract, row) : NULL;
+
+  for (guint i = 0; below != NULL && i < safeguard_extract_get_n_rows (below); i++)
+    {
+      const SafeguardExtractRow *line = safeguard_extract_get_row (below, i);
+
+      if (is_date (line, self->table.columns[AT]) && find_type (self, line)->is_known)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 static void
 add_row (Reader *self, const SafeguardExtractRow *row, gboolean is_last)
 {
@@ -498,6 +518,13 @@ add_row (Reader *self, const SafeguardExtractRow *row, gboolean is_last)
     }
   else if (row->fault != NULL)
     add_stray (self, row, row->fault);
+  else if (has_swallowed_row (self, row))
+    {
+      add_stray (self, row, "a quotation mark is not closed");
+      safeguard_hold_reasons_add (self->source->faults, "unread",
+                                  "line %u opens a quotation mark that takes in other rows",
+                                  row->line);
+    }
   else if (!type->is_known && !is_date (row, table->columns[AT]))
     add_stray (self, row,
                "it has no known type and no date. If it is part of a note, export notes in "

@@ -71,7 +71,7 @@ class NightTest(CommandTest):
         self.assertTrue(report.get('held'), report)
         self.assertEqual(self.read_files(), before)
         self.assertEqual([report[name] for name in ('created', 'changed', 'retracted')], [0, 0, 0])
-        self.assertNotIn('to-decide', [problem['outcome'] for problem in report['problems']])
+        self.assertNotIn('missing', [problem['why'] for problem in report['problems']])
         return {**report, 'why': {reason['why'] for reason in report['held']}}
 
     def read_files(self):

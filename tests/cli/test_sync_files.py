@@ -69,7 +69,7 @@ class Cells(NightTest):
 
     def test_prose_is_kept_as_it_was_written(self):
         for text in ("'I do not want to go home', she told her teacher.", '=> ring the school', 't', '1.0',
-                     '04/14/2026', 'Home visit.\nThe house was warm.'):
+                     '04/14/2026', 'None', 'Home visit.\nThe house was warm.'):
             sheet = [NOTES.split(','), ['c1', 1, 'note', '2026-12-01', text]]
             for content in join_lines(NOTES, f'c1,1,note,01/12/2026,"{text}"'), make_workbook({'Rows': sheet}):
                 with self.subTest(text):

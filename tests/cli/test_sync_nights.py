@@ -115,7 +115,8 @@ class Limits(NightTest):
             report = self.sync(make_file(leave_out(rows, kind, 6) + again), '--dry-run', status=int(is_held))
             self.assertEqual(bool(report['held']), is_held)
         # They are then over 13 months old.
-        self.assertEqual(self.sync(make_file(leave_out(rows, kind, 6)), at='2027-11-01')['retracted'], 6)
+        report = self.sync(make_file(leave_out(rows, kind, 6)), '--dry-run', at='2027-11-01')
+        self.assertEqual(report['retracted'], 6)
 
     def test_a_larger_feed_can_lose_a_share(self):
         rows = [make_row(f'c{number}', *step) for number in range(350)
@@ -161,7 +162,9 @@ class Limits(NightTest):
         respelt = [row.replace(',0-', ',new-') for row in make_rows(1, '421')]
         report = self.hold(make_file(respelt + others))
         self.assertIn('ids-changed', report['why'])
-        self.assertEqual(self.sync(None, '--accept', report['accept'])['retracted'], 10)
+        self.assertEqual([(one['record'], one['why']) for one in report['problems']], [('004210', 'new-id')])
+        report = self.sync(None, '--accept', report['accept'])
+        self.assertEqual((report['retracted'], report['replaced']), (10, ['004210']))
         self.assertEqual((self.read_rows('004210'), len(self.read_rows('4210'))), ({}, 10))
         self.assertEqual(self.sync(None)['omitted'], [])
 
@@ -170,6 +173,31 @@ class Limits(NightTest):
         code = self.hold(make_file([*make_rows(2)[1:], make_row('c1', 'y', 'child-seen', '2026-12-07')]))['accept']
         report = self.sync(None, '--accept', code, status=1)
         self.assertEqual((report['retracted'], report['in_danger']), (0, ['c01']))
+
+    def test_a_sibling_does_not_replace_an_omitted_child(self):
+        shared = make_row('a', 1, 'referral-received', '2026-12-01')
+        self.sync(make_file([shared, make_row('a', 2, 'went-missing', '2026-12-07')]))
+        before = self.read_rows('a')
+        code = self.hold(make_file(['b' + shared[1:], make_row('b', 2, 'child-seen', '2026-12-07')]))['accept']
+        self.assertEqual((self.sync(None, '--accept', code)['omitted'], self.read_rows('a')), (['a'], before))
+
+    def test_a_column_is_emptied(self):
+        rows = [f'c{number},1,facts,2026-12-01,no,no,' for number in range(8)]
+
+        def empty(count):
+            return [row.replace('no', 'NULL', 1) for row in rows[:count]] + rows[count:]
+        self.sync(make_file(rows))
+        self.assert_limit(empty(5), empty(6), {'column-emptied'})
+
+    def test_an_older_export(self):
+        self.file('rows.csv', make_file(self.load(1)[:-1]))
+        os.utime(self.folder / 'rows.csv', (0, 1000))
+        self.assertEqual(self.hold(None)['why'], {'older'})
+
+    def test_a_quotation_mark_swallows_a_row(self):
+        self.assertEqual(self.hold(join_lines(
+            'record,id,type,at,text', 'c1,1,note,2026-12-01,"Mum said', 'c2,2,went-missing,2026-12-07,',
+            'c3,3,note,2026-12-01,5 ft 2"'))['why'], {'unread'})
 
     def test_a_few_children_can_get_new_ids(self):
         rows = self.load(70)
@@ -277,6 +305,10 @@ class HeldNight(NightTest):
         self.sync(make_file([*self.rows, DANGER.replace(',x,', ',,')]), status=1)
         self.assertEqual((self.list_alarms(), self.is_out_of_date()), ({'c1': 'danger'}, False))
 
+    def test_a_row_with_no_record_makes_the_list_incomplete(self):
+        self.sync(make_file([*self.rows, make_row('', 'x', 'went-missing', '2026-12-07')]), status=1)
+        self.assertEqual([row['Record'] for row in self.list_due() if row['Status'] == 'unreadable'], ['line 82'])
+
     def test_the_wrong_kind_leaves_no_mark(self):
         for content in make_file(self.rows), '':
             self.sync(content, kind='incident', status=1)
@@ -331,7 +363,7 @@ class Time(NightTest):
         self.sync(make_file(make_rows(1)), at='2026-12-24T02:00')
         self.sync(None, at='2026-12-29T02:00')
         self.assertEqual([self.is_out_of_date(at=f'2026-12-{day}T08:00') for day in (29, 30)], [False, True])
-        os.utime(self.folder / 'rows.csv', (0, 1))
+        os.utime(self.folder / 'rows.csv', (0, (self.folder / 'rows.csv').stat().st_mtime + 60))
         self.sync(None, at='2026-12-30T02:00')
         self.assertFalse(self.is_out_of_date(at='2026-12-30T08:00'))
 
@@ -348,12 +380,13 @@ class Time(NightTest):
         self.sync(content, at='2026-12-08')
         self.assertEqual(self.read_rows('c1')['1']['recorded'][:16], '2026-12-08T23:59')
         self.assertIn('error', self.sync(content, at='2026-02-31', status=1))
+        self.assert_misused(self.make_command(at=str(datetime.date.today() + datetime.timedelta(2))), '--dry-run')
 
 
 class Interruptions(NightTest):
-    def start_and_wait_at(self, record, rows):
+    def start_and_wait_at(self, record, rows, earlier=()):
         """Starts a night, which waits for the lock on the record's file. Returns the process and that file."""
-        self.sync(make_file(make_rows(3)))
+        self.sync(make_file([*make_rows(3), *earlier]))
         self.file('rows.csv', make_file(rows))
         first = self.read_files()['c0.json']
         held = open(self.folder / f'cases/{record}.json', 'r+')
@@ -375,6 +408,14 @@ class Interruptions(NightTest):
         self.assertEqual([row['Record'] for row in self.list_due() if row['Status'] == 'danger'], ['c1'])
         report = self.sync(None)
         self.assertEqual((report['changed'], report['unchanged'], self.is_out_of_date()), (1, 2, False))
+
+    def test_the_repeat_reports_danger_that_a_killed_night_ended(self):
+        danger = DANGER.replace('c1', 'c0')
+        process, held = self.start_and_wait_at('c1', [*make_rows(3), danger.replace('yes', 'no'), DANGER], [danger])
+        process.kill()
+        process.wait()
+        held.close()
+        self.assertEqual([self.sync(None)['danger_ended'] for _ in range(2)], [['c0'], []])
 
     def test_a_second_sync_waits_for_the_first(self):
         first, held = self.start_and_wait_at('c1', [*make_rows(3), make_row('c0', 'x', 'child-seen', '2026-12-07'),
