@@ -460,7 +460,14 @@ judge_opening (Book *self, SafeguardMoneyRow *row)
       self->all = (Sum){0};
       self->last_day = row->day;
     }
-  if (is_new_year || is_beside_first)
+  /* A running balance includes the earlier rows, and its book may give the same balance again. */
+  if (first != NULL && !is_new_year && (row->is_running_balance || first->is_running_balance))
+    {
+      row->is_equal |= ABS (get_net (row) - get_net (first)) < 1;
+      row->role = SAFEGUARD_ROW_REPEATED;
+      row->is_in_doubt = !row->is_equal;
+    }
+  else if (is_new_year || is_beside_first)
     row->role = SAFEGUARD_ROW_OPENING;
   else if (!self->has_payments)
     /* A month with no payments ends as it began. */

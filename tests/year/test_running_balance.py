@@ -57,6 +57,27 @@ class RunningBalance(unittest.TestCase):
         # This one shows that the opening balance is missing.
         self.assertEqual(read([HEAD, *APRIL, *MAY]), ((0, 20000, 14000), 1))
 
+    def test_a_row_that_gives_the_balance_again_counts_once(self):
+        own, rest = '01/04/2026,Opening balance,38420.00,,38420.00', [*APRIL, MAY[1]]
+        for sheets in ([[HEAD, OPENING, own, *rest]], [[HEAD, own, OPENING, *rest]], [[HEAD, OPENING, *rest, own]],
+                       [[HEAD, OPENING, *rest], [HEAD, own]], [[HEAD, own], [HEAD, OPENING, *rest]]):
+            self.assertEqual(read(*sheets)[0], RIGHT, sheets)
+        self.assertEqual(read([HEAD, OPENING, own.replace('38420', '900'), *rest]), (RIGHT, 1))
+
+    def test_a_later_page_on_the_first_day(self):
+        self.assertEqual(read([HEAD, OPENING, APRIL[0].replace('10/04', '01/04'), '01/04/2026,Balance b/f,,,58420.00',
+                               APRIL[1], MAY[1]]), (RIGHT, 0))
+
+    def test_its_sign_comes_from_its_mark_or_the_next_balance(self):
+        self.assertEqual(read([HEAD, '01/04/2026,Balance b/f,,,500.00 DR', APRIL[0].replace('58420.00', '19500.00 CR'),
+                               APRIL[1].replace('46420.00', '7500.00 CR')]), ((-500, 20000, 12000), 0))
+        self.assertEqual(read([HEAD, OPENING.replace('38', '-38'), APRIL[0].replace('58420.00', ''),
+                               APRIL[1].replace('46', '-46')]), ((38420, 20000, 12000), 0))
+
+    def test_an_unclear_balance_gets_a_question(self):
+        for cell in '500.00 OD', '-500.00':
+            self.assertEqual(read([HEAD, OPENING.replace('38420.00', cell), *APRIL]), ((0, 20000, 12000), 1), cell)
+
     def test_other_rows_with_only_a_balance_are_not_money(self):
         found, _ = read([HEAD, OPENING, *APRIL, '30/04/2026,Conference brought forward to May,,,46420.00', MAY[1]])
         self.assertEqual(found, RIGHT)

@@ -2,6 +2,7 @@
 /* Reads an opening balance that a cash book gives only in its running "Balance" column. */
 #include "safeguard-office-budget-private.h"
 
+#include "safeguard-outlook-private.h"
 #include "safeguard-office-unreadable-private.h"
 
 typedef struct
@@ -25,6 +26,22 @@ static gboolean
 read_cell (const SafeguardOfficeRow *row, const SafeguardOfficeColumn *column, gint64 *pence)
 {
   return safeguard_office_read_pence (safeguard_office_cell (row, column->index), pence);
+}
+
+/* As on a bank statement, "500.00 DR" is overdrawn. */
+static gboolean
+read_balance (const SafeguardOfficeRow *row, const SafeguardOfficeColumn *column, gint64 *pence)
+{
+  if (!read_cell (row, column, pence))
+    return FALSE;
+
+  SafeguardBudgetSide marked
+      = safeguard_office_find_marked_side (safeguard_office_cell (row, column->index));
+
+  if (marked != SAFEGUARD_SIDE_UNKNOWN)
+    *pence = marked == SAFEGUARD_SIDE_INCOME ? ABS (*pence) : -ABS (*pence);
+
+  return TRUE;
 }
 
 static gboolean
@@ -62,45 +79,68 @@ read_net (const CashBook *self, SafeguardOfficeRow *row)
   return money.in - money.out;
 }
 
-/* Compares @column with the payment beside the row at @at. Returns 1 if money in hand is positive,
- * -1 if it is negative, as in a council's accounts, and 0 if the figures do not show which. */
+/* Compares @column with the payments between the row at @at and the next balance. Returns 1 if
+ * money in hand is positive, -1 if it is negative, as in a council's accounts, and 0 if the figures
+ * do not show which. */
 static int
 find_sign (const CashBook *self, guint at, const SafeguardOfficeColumn *column, gint64 opening)
 {
+  GArray *rows = self->table->rows;
+
   /* The newest row may come first. */
-  const guint neighbours[] = {at + 1, at - 1};
-
-  for (guint i = 0; i < G_N_ELEMENTS (neighbours); i++)
+  for (int step = 1; step >= -1; step -= 2)
     {
-      SafeguardOfficeRow *row
-          = neighbours[i] < self->table->rows->len
-                ? &g_array_index (self->table->rows, SafeguardOfficeRow, neighbours[i])
-                : NULL;
-      gint64 net = row != NULL ? read_net (self, row) : 0, balance;
+      gint64 net = 0, balance = 0;
+      gboolean has_balance = FALSE;
 
-      if (net != 0 && read_cell (row, column, &balance) && ABS (balance - opening) == ABS (net))
+      for (gint64 i = (gint64)at + step; !has_balance && i >= 0 && i < rows->len; i += step)
+        {
+          net = safeguard_pence_add (net,
+                                     read_net (self, &g_array_index (rows, SafeguardOfficeRow, i)));
+          has_balance
+              = read_balance (&g_array_index (rows, SafeguardOfficeRow, i), column, &balance);
+        }
+      if (has_balance && net != 0 && ABS (balance - opening) == ABS (net))
         return balance - opening == net ? 1 : -1;
     }
 
   return 0;
 }
 
-/* Of several balance columns, the one that follows the payments is used. Returns 0 for none. */
-static gint64
+typedef struct
+{
+  gint64 pence;        /* 0 if there is none */
+  const char *unclear; /* its cell, if that cannot be read or its sign is in doubt; or NULL */
+} Opening;
+
+/* Of several balance columns, the one that follows the payments is used. */
+static Opening
 read_opening (const CashBook *self, guint at)
 {
-  gint64 first = 0, pence;
+  const SafeguardOfficeRow *row = &g_array_index (self->table->rows, SafeguardOfficeRow, at);
+  Opening first = {0};
 
   SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, self->table->columns)
-    if (is_balance_column (column)
-        && read_cell (&g_array_index (self->table->rows, SafeguardOfficeRow, at), column, &pence))
-      {
-        int sign = find_sign (self, at, column, pence);
+    {
+      if (!is_balance_column (column))
+        continue;
 
-        if (sign != 0)
-          return sign * pence;
-        first = first != 0 ? first : pence;
-      }
+      gint64 pence = 0;
+      gboolean is_read = read_balance (row, column, &pence);
+      int sign = is_read ? find_sign (self, at, column, pence) : 0;
+
+      if (sign != 0)
+        return (Opening){sign * pence};
+      if (first.pence != 0 || first.unclear != NULL)
+        continue;
+      /* A minus sign could be a deficit, or a credit in a council's accounts. */
+      if (is_read ? pence < 0
+                  : safeguard_office_hides_amount (self->office, self->table->sheet, row,
+                                                   column->index, TRUE))
+        first.unclear = safeguard_office_cell (row, column->index);
+      else if (is_read)
+        first.pence = pence;
+    }
 
   return first;
 }
@@ -119,7 +159,7 @@ write_amount (const CashBook *self,
 
 /* The amount goes into the row's own cell, so that the checks of units and hidden rows cover it. */
 static void
-move_opening (const CashBook *self, SafeguardOfficeRow *row, gint64 pence)
+move_opening (const CashBook *self, SafeguardOfficeRow *row, Opening opening)
 {
   static const char *const fields[] = {"in", "amount", "out"};
   const SafeguardOfficeColumn *column = NULL;
@@ -128,10 +168,19 @@ move_opening (const CashBook *self, SafeguardOfficeRow *row, gint64 pence)
     column = safeguard_office_find_column (self->table, fields[i]);
   if (column == NULL)
     return;
+  /* An amount that cannot be read gets a question. */
+  if (opening.unclear != NULL)
+    {
+      safeguard_office_set_cell (self->office, row, column->index,
+                                 safeguard_office_print (self->office,
+                                                         "balance of %s: in credit or overdrawn?",
+                                                         opening.unclear));
+      return;
+    }
   row->is_running_balance = TRUE;
-  write_amount (self, row, column, pence);
-  if (read_net (self, row) == -pence)
-    write_amount (self, row, column, -pence);
+  write_amount (self, row, column, opening.pence);
+  if (read_net (self, row) == -opening.pence)
+    write_amount (self, row, column, -opening.pence);
 }
 
 void
@@ -148,9 +197,10 @@ safeguard_office_read_running_balances (SafeguardOffice *self,
   for (guint i = 0; has_balances && i < table->rows->len; i++)
     {
       SafeguardOfficeRow *row = &g_array_index (table->rows, SafeguardOfficeRow, i);
-      gint64 pence = is_opening_with_no_amount (&book, row) ? read_opening (&book, i) : 0;
+      Opening opening
+          = is_opening_with_no_amount (&book, row) ? read_opening (&book, i) : (Opening){0};
 
-      if (pence != 0)
-        move_opening (&book, row, pence);
+      if (opening.pence != 0 || opening.unclear != NULL)
+        move_opening (&book, row, opening);
     }
 }
