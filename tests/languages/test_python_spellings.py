@@ -231,6 +231,15 @@ class NightRangeTest(Case):
             record.add('child-seen', at=typed)
             self.assertEqual(list_stored(record)[-1]['at'][8:16], stored, typed)
 
+    def test_history_and_retries_are_not_new_entries(self):
+        for event in ({'type': 'authority-aware', 'at': '2026-07-02 22:00-02:00'},
+                      {'type': 'rapid-review-started', 'at': '2026-07-03'}):
+            rows = [{'id': 'sent', 'type': 'notification-sent', 'at': '2026-07-03'}, {'id': 'old', **event}]
+            self.assertEqual([row['outcome'] for row in AREA.create('incident').sync(rows).rows], ['added'] * 2)
+            with self.assertRaises(safeguard.Error) as caught:
+                AREA.import_record('incident', rows).add(event['type'], at=event['at'], id='old')
+            self.assertEqual(caught.exception.code, 'duplicate-event')
+
     def test_a_stored_one_keeps_its_offset(self):
         event = {'id': 'seen', 'type': 'child-seen', 'at': '2026-07-02 22:00-02:00'}
         record = AREA.load({**json.loads(AREA.create('concern').to_json()), 'events': [event]})
