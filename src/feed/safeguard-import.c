@@ -63,7 +63,7 @@ add_rows (SafeguardSync *sync, const SafeguardNode *events)
     }
 }
 
-/* A list that only has some late entries may be in the order of entry. It may then have more work
+/* A list with one late entry, or a few, may be in the order of entry. It may then have more work
  * than a feed would, as a typed record does. */
 static gboolean
 has_right_work (SafeguardAreaRecord *record, const SafeguardNode *events, gboolean is_newest_first)
@@ -94,7 +94,7 @@ safeguard_feed_import (SafeguardAreaRecord *record, const SafeguardNode *events,
   Steps steps = count_steps (SAFEGUARD_RECORD (record)->events);
 
   return steps.n_backwards == 0 || record->kind->ignores_order_in_day || are_all_recorded (events)
-         || has_right_work (record, events, steps.n_backwards > steps.n_forwards)
+         || has_right_work (record, events, steps.n_backwards > MAX (steps.n_forwards, 1))
          || safeguard_field_error_with_remedy (
              error, SAFEGUARD_ERROR_WRONG_VALUE, "events",
              "List the events oldest first, or give each one 'recorded', the time when it was "
