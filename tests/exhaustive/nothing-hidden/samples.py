@@ -48,6 +48,12 @@ def tell_overdue_danger():
     return tell_story('concern', entries, [0, 0, 0, 90, 0], date(2026, 9, 1), 'leeds')
 
 
+def list_late_duties():
+    """Few random states have a local deadline that has passed."""
+    return [tell_story('partnership', ['opened'], [0, days], date(2019, 10, 10), 'stockport')
+            for days in (175, 180, 190, 200)]
+
+
 def list_stories(rng):
     """Ordinary cases and incidents, some with their first tasks unticked. Each is told in every area."""
     for n in range(72):

@@ -6,7 +6,7 @@ import tempfile
 import unittest
 
 from printed import State, day_of, flatten
-from samples import WORRIES, follow_print, list_others, list_stories, tell_overdue_danger
+from samples import WORRIES, follow_print, list_late_duties, list_others, list_stories, tell_overdue_danger
 
 NATIONAL = ('law', 'guidance')
 
@@ -18,7 +18,7 @@ def setUpModule():
     others = list(map(State, list_others(rng)))
     EVERY = [state for story in STORIES for state in story] + others
     EVERY += map(follow_print, [rng.choice(story) for story in STORIES] + rng.sample(others, 40))
-    EVERY.append(State(tell_overdue_danger()))
+    EVERY += map(State, [tell_overdue_danger(), *list_late_duties()])
     CALM = [state for state in EVERY if not state.summary.danger]
     with tempfile.TemporaryDirectory() as folder:
         for state in rng.sample(EVERY, 110):
