@@ -28,7 +28,7 @@ class HeadlineTest(unittest.TestCase):
         self.assertNotIn('0 overdue', words)
 
     def test_a_row_that_cannot_be_read(self):
-        for row in '1004,31/06/2025,31/06/2025,\n', ',02/06/2025,02/06/2025,\n':
+        for row in '1004,31/06/2025,31/06/2025,\n', ',02/06/2025,02/06/2025,\n', '1004,02/06/2052,02/06/2052,\n':
             unknown, words = self.answer(DONE + row, '--year', '2025-12-31')
             self.assertEqual(unknown, {'count': 1, 'needs_export_date': False})
             self.assertNotIn('0 overdue', words)

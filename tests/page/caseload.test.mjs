@@ -59,7 +59,7 @@ test('nothing overdue, and what was not judged', async () => {
   await page.getByText('reviews of looked-after children').waitFor();
   const partly = await choose('done.csv', 'Child ID,Referral date,Assessment start date,Assessment completion date\n'
     + '1,02/10/2023,02/10/2023,01/11/2023\n');
-  await partly.getByRole('heading', {name: /^Nothing was overdue on .* for this child, based on the data in your files$/}).waitFor();
+  await partly.getByRole('heading', {name: /^Some work could not be checked for this child\. The rest was not overdue on /}).waitFor();
 });
 
 const WRONG = {

@@ -500,6 +500,14 @@ class ChecklistTest(unittest.TestCase):
         self.assertIn('r-1', LEEDS.year([record]).answer('2026-12-22'))
         self.assertEqual(json.loads(LEEDS.report([record], year='2026-27').to_json())['year'], '2026-27')
         self.assertTrue(json.loads(LEEDS.report([record], period='2026-27 Q3').to_json())['period']['so_far'])
+        with self.assertRaisesRegex(ValueError, 'a quarter or a month'):
+            LEEDS.report([record], period='2026-27')
+
+    def test_a_caseload_has_the_date_of_its_area(self):
+        census = pathlib.Path(__file__).parents[2] / 'examples' / 'files' / 'census.xml'
+        self.assertEqual(Safeguard.Area.open('leeds', now='2023-12-15T09:00').caseload(census).get_last_day(),
+                         datetime.date(2023, 12, 15))
+        self.assertEqual(LEEDS.caseload(census).get_last_day(), datetime.date(2024, 3, 31))
 
     def test_an_area_reads_files_with_its_own_packs(self):
         home = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))

@@ -253,6 +253,10 @@ class FirstPageTest(Office):
         self.assertEqual(statuses(paper, 'actions'), ['not-known'])
         self.assertEqual(paper['questions'], self.answer('--year', '2025-26')['questions'])
 
+    def test_a_period_that_has_not_started(self):
+        self.assertFalse(self.paper('2026-27 Q3')['period']['so_far'])
+        self.assertNotIn('has not ended', self.page('--period', '2026-27 Q3'))
+
     def test_danger_leads(self):
         self.write('incident.json', json.dumps({
             'safeguard-record': 1, 'kind': 'incident', 'id': 'SI-9', 'area': 'leeds', 'events': [
@@ -260,6 +264,8 @@ class FirstPageTest(Office):
         paper = self.paper()
         self.assertEqual(paper['tables']['attention']['rows'][0]['topic'], 'danger')
         self.assertTrue(paper['summary']['headline'].startswith('A child may be in danger'))
+        self.assertEqual((paper['summary']['danger'], paper['summary']['urgency']), (True, 'now'))
+        self.assertFalse(self.paper('2025-26 Q2')['summary']['danger'])
         page = self.page()
         self.assertIn('999', page)
         self.assertNotIn('SI-9', page)

@@ -18,14 +18,24 @@ import safeguard
 
 SAMPLE = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT']) / 'examples' / 'files' / 'office'
 FILES = {path.name: list(csv.reader(path.open(encoding='utf-8'))) for path in sorted(SAMPLE.glob('*.csv'))}
+FILES['incidents.csv'] = [['Ref', 'Type of incident', 'Date known', 'Date notified', 'Rapid review sent'],
+                          ['I1', 'Serious harm', '02/10/2025', '03/10/2025', '15/10/2025'],
+                          ['I2', 'Serious harm', '03/11/2025', '', '']]
+FILES['disputes.csv'] = [['Ref', 'Raised by', 'Dispute with', 'Raised', 'Resolved'],
+                         ['D1', 'Health', 'Council', '06/10/2025', '08/10/2025'],
+                         ['D2', 'Police', 'Council', '03/11/2025', '']]
 IS_QUICK = '--quick' in sys.argv
+EMPTY_DATES = ('Finished', 'Closed', 'Done on', 'Reported on', 'Date notified', 'Rapid review sent', 'Resolved')
 NUMBER = re.compile(r'£?\d[\d,]*(?:\.\d+)?%?')
 
 
 def spoil(heading, text):
     """Values that are no longer plausible. Another name, title or reference would be."""
     if re.fullmatch(r'\d\d/\d\d/\d{4}', text):
-        return ['32' + text[2:], text[:3] + '13' + text[5:] + '0', text[:-2] + '52']
+        return ['32' + text[2:], text[:3] + '13' + text[5:] + '0', text[:-2] + '52'] + (
+            [''] if heading in ('Date', 'Date known') else [])
+    if heading in ('State', 'Status', 'Kind') or not text and heading in EMPTY_DATES:
+        return ['xx?']
     if re.fullmatch(r'\d+\.\d\d', text):
         return ['90.000', '1.250', text + ' or so?', '#REF!', '']
     if re.fullmatch(r'[\d.]+', text):
@@ -57,7 +67,9 @@ def list_printed(report, is_paper):
 
 def read(files, keys):
     report = safeguard.Report({name: encode(table) for name, table in files.items()}, on='2026-04-20', **keys)
-    return list_figures(report), list_printed(report, 'period' in keys)
+    points = report.answer['tables'].get('attention', {'rows': []})['rows']
+    return (list_figures(report), list_printed(report, 'period' in keys),
+            {(point['topic'], point['status']) for point in points})
 
 
 def list_spoilt():
@@ -75,18 +87,20 @@ class SweepTest(unittest.TestCase):
     maxDiff = None
 
     def check(self, **keys):
-        figures, printed = read(FILES, keys)
+        figures, printed, points = read(FILES, keys)
         self.assertGreater(len(figures), 50)
         wrong, n_withheld = [], 0
         for case, files in list_spoilt():
-            now, now_printed = read(files, keys)
+            now, now_printed, now_points = read(files, keys)
             changed = [(key, value) for key, value in now.items()
                        if figures.get(key) != value and key[-1] != 'quarters_missing']
             n_withheld += len(now) < len(figures)
             # A prompt may count the figures that are missing.
             new = sorted(number for number in now_printed - printed if not re.fullmatch(r'[1-9]', number[1]))
-            if changed or new:
-                wrong.append(f'{case}: {changed[:2]} {new[:3]}')
+            cleared = [topic for topic, status in now_points - points if status == 'clear']
+            lost = [topic for topic, _status in points - now_points if (topic, 'not-known') not in now_points]
+            if changed or new or cleared or lost:
+                wrong.append(f'{case}: {changed[:2]} {new[:3]} {cleared} {lost}')
         self.assertEqual(wrong, [])
         self.assertGreater(n_withheld, 10)
 

@@ -61,6 +61,77 @@ class WithheldTest(Report):
         self.assertIn('needs-attention', statuses(self.paper(), 'incidents'))
         self.assertIn('not-known', statuses(self.paper(), 'incidents'))
 
+    def confirm(self):
+        """Gives the first answer to the only question."""
+        (question,) = self.answer(*YEAR)['questions']
+        self.write('safeguard-year.txt', question['lines'][0])
+
+    def test_an_incident_that_cannot_be_placed_in_time(self):
+        for dates in '31/11/2025,31/11/2025', '03/11/2052,03/11/2052', '31/11/2025,', ',03/11/2052', 'TBC,':
+            with self.subTest(dates=dates):
+                self.write('incidents.csv', 'Ref,Date of incident,Date known,Date notified,Rapid review sent\n'
+                           f'I1,01/10/2025,02/10/2025,03/10/2025,15/10/2025\nI2,{dates},,\n')
+                self.assertEqual(statuses(self.paper(), 'incidents'), ['not-known'])
+                self.assertIn('reviews', [part['id'] for part in self.answer(*YEAR)['missing']])
+
+    def test_a_typo_hides_no_other_risk(self):
+        self.replace('risks.csv', '15/05/2025', '31/06/2025')
+        self.assertEqual(statuses(self.paper(), 'risks'), ['needs-attention', 'not-known'])
+        self.assertIn('R2', self.page())
+
+    def test_a_typo_hides_no_unpaid_contribution(self):
+        self.write('agencies.csv', 'Agency,Statutory,Agreed contribution\n'
+                   'Council,Yes,118500\nHealth,Yes,61250\nPolice,Yes,40000\n')
+        for date in '31/06/2025', '17/06/2052':
+            self.replace('ledger.csv', '17/06/2025', date)
+            self.assertEqual(statuses(self.paper(), 'contributions'), ['needs-attention', 'not-known'])
+            self.assertIn('Police had not yet paid £15,200', self.page())
+            self.replace('ledger.csv', date, '17/06/2025')
+        # The police may have paid in time if the doubt is about their own row.
+        for date in '31/06/2025', '03/06/2052':
+            self.replace('ledger.csv', '03/06/2025', date)
+            self.assertEqual(statuses(self.paper(), 'contributions'), ['not-known'])
+            self.replace('ledger.csv', date, '03/06/2025')
+
+    def test_an_indicator_with_no_name(self):
+        self.replace('figures.csv', 'F3,Children reported missing', ',')
+        self.assertEqual(statuses(self.paper(), 'returns'), ['not-known'])
+
+    def test_an_indicator_of_an_unknown_kind(self):
+        before = self.paper()['tables']['activity']
+        self.replace('figures.csv', 'Percent', 'xx?')
+        self.assertNotIn('activity', self.paper()['tables'])
+        self.confirm()
+        self.assertEqual(self.paper()['tables']['activity'], before)
+
+    def test_a_course_with_no_date(self):
+        self.replace('training.csv', '17/06/2025', '')
+        self.assertIsNone(self.total('training', 'came'))
+        self.confirm()
+        self.assertEqual(self.total('training', 'came'), 10)
+
+    def test_a_status_that_is_not_understood(self):
+        for table, column in ('training', 'places'), ('meetings', 'held'):
+            with self.subTest(table=table):
+                self.replace(f'{table}.csv', 'Cancelled', 'xx?')
+                self.assertIsNone(self.total(table, column))
+
+    def test_two_mistyped_years_do_not_vouch_for_each_other(self):
+        self.replace('ledger.csv', '21/10/2025', '21/10/2052')
+        self.replace('ledger.csv', '18/11/2025', '18/11/2052')
+        self.assertIsNone(self.total('spending', 'spent'))
+
+    def test_a_distant_date_can_be_confirmed(self):
+        for name, line, figure, expected in (
+                ('actions.csv', 'A7,Ten year strategy,Executive,Council,09/10/2025,01/04/2035,,In progress',
+                 ('actions_by_source', 'late_at_the_end'), 4),
+                ('ledger.csv', '01/05/2018,Town Hall Rooms,Training,,10.00', ('spending', 'spent'), 16306681)):
+            with self.subTest(name=name):
+                self.setUp()
+                self.add(name, line)
+                self.confirm()
+                self.assertEqual(self.total(*figure), expected)
+
 
 class StillPublishedTest(Report):
     """The right answers that the rule could lose."""
@@ -119,6 +190,9 @@ class StillPublishedTest(Report):
     def test_finances_totals_confirm_a_payments_year(self):
         self.replace('ledger.csv', '21/10/2025', '32/10/2025')
         self.write('safeguard-year.txt', 'money spent in 2025-26 = £163,066.81\nmoney received in 2025-26 = £207,835\n')
+        self.assertEqual(self.total('spending', 'spent'), 16306681)
+        self.replace('ledger.csv', '32/10/2025', '21/10/2025')
+        self.add('ledger.csv', '01/05/2018,Town Hall Rooms,Training,,10.00')
         self.assertEqual(self.total('spending', 'spent'), 16306681)
 
 

@@ -72,6 +72,7 @@ check_day (SafeguardCaseRows *self,
   if (self->today != 0 && day > last)
     {
       report (self, spot, field, SAFEGUARD_CASE_COSTS_VALUE, "in the future, so it is ignored");
+      safeguard_case_rows_count_unread_start (self, spot, field);
       self->has_later = TRUE;
       frame->days[field] = 0;
     }

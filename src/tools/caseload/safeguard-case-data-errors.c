@@ -99,10 +99,10 @@ safeguard_case_rows_report (SafeguardCaseRows *self,
                                     (SafeguardCaseWrong){NULL, message});
 }
 
-static void
-count_unread_start (SafeguardCaseRows *self,
-                    const SafeguardCaseSpot *spot,
-                    SafeguardCaseField field)
+void
+safeguard_case_rows_count_unread_start (SafeguardCaseRows *self,
+                                        const SafeguardCaseSpot *spot,
+                                        SafeguardCaseField field)
 {
   gboolean starts_duty
       = field == SAFEGUARD_CASE_FIELD_REFERRAL || field == SAFEGUARD_CASE_FIELD_ASSESSMENT
@@ -128,7 +128,7 @@ safeguard_case_rows_report_unread (SafeguardCaseRows *self,
                                           is_day ? " is not a valid date" : " cannot be read",
                                           ", so it is treated as not recorded", NULL);
 
-  count_unread_start (self, spot, field);
+  safeguard_case_rows_count_unread_start (self, spot, field);
   safeguard_case_rows_report_wrong (
       self, spot, field, SAFEGUARD_CASE_COSTS_VALUE,
       is_day ? SAFEGUARD_ERROR_IMPOSSIBLE_DATE : SAFEGUARD_ERROR_WRONG_VALUE,

@@ -218,6 +218,10 @@ void safeguard_case_rows_report (SafeguardCaseRows *self,
                                  const char *message);
 /* Such as "2 data errors in a.csv". (transfer full) */
 char *safeguard_case_rows_count_errors (const SafeguardCaseRows *self);
+/* Counts work whose status is not known, if the unusable date in @field would have started it. */
+void safeguard_case_rows_count_unread_start (SafeguardCaseRows *self,
+                                             const SafeguardCaseSpot *spot,
+                                             SafeguardCaseField field);
 /* Reports a value that is not valid for its field. */
 void safeguard_case_rows_report_unread (SafeguardCaseRows *self,
                                         const SafeguardCaseSpot *spot,

@@ -100,6 +100,15 @@ read_cell (const SafeguardOfficeColumn *column, const char *text)
 }
 
 static gboolean
+is_understood (const SafeguardOfficeColumn *column, const char *status)
+{
+  return safeguard_office_says ("outcome-heading", column->heading)
+         || safeguard_office_says ("yes", status) || safeguard_office_begins ("yes", status)
+         || safeguard_office_mentions ("done", status)
+         || safeguard_office_mentions ("went-ahead", status);
+}
+
+static gboolean
 may_mean_not_held (const SafeguardOfficeColumn *column, const char *status)
 {
   if (safeguard_office_begins ("dropped", status))
@@ -138,7 +147,7 @@ safeguard_office_read_held (const SafeguardOfficeLine *line)
       held.is_unticked = safeguard_office_says ("no", text);
       if (held.is_unticked || safeguard_office_says ("only-planned", text))
         continue;
-      if (may_mean_not_held (column, text))
+      if (may_mean_not_held (column, text) || !is_understood (column, text))
         held.cancellation = MAX (held.cancellation, SAFEGUARD_CANCELLATION_POSSIBLE);
       else
         held.is_said_held = TRUE;

@@ -85,7 +85,7 @@ gboolean safeguard_office_is_row_number (const SafeguardOfficeLine *line,
 typedef enum
 {
   SAFEGUARD_CANCELLATION_NONE,
-  SAFEGUARD_CANCELLATION_POSSIBLE,  /* its status is such as "Deferred" or "Abandoned" */
+  SAFEGUARD_CANCELLATION_POSSIBLE,  /* its status is such as "Deferred", or is not understood */
   SAFEGUARD_CANCELLATION_MENTIONED, /* it may be about something else */
   SAFEGUARD_CANCELLATION_PLAIN,
   SAFEGUARD_CANCELLATION_STATUS, /* it begins the status */

@@ -2,6 +2,8 @@
 /* Review trackers: serious incidents, their rapid reviews and their local reviews. */
 #include "safeguard-office-private.h"
 
+#include "safeguard-office-row-dates-private.h"
+
 #include <string.h>
 
 /* A due date this soon after the notification is for the rapid review, not the local review. */
@@ -359,6 +361,7 @@ read_incident (SafeguardOfficeLine *line, gpointer tables)
     safeguard_office_doubt_column (line->office,
                                    safeguard_office_find_column (line->table, "published"),
                                    "a case with a date in this column is marked as open");
+  safeguard_office_check_incident_date (line, &incident);
   g_array_append_val (line->office->records->incidents, incident);
   g_ptr_array_add (tables, line->table);
 

@@ -364,6 +364,56 @@ describe_risk (Page *self, const SafeguardYearScored *scored)
   add_point (self, SAFEGUARD_BOARD_NEEDS_ATTENTION, "%s.", text->str);
 }
 
+/* (transfer full) */
+static char *
+identify_risk (const SafeguardYearRisk *risk)
+{
+  g_autofree char *place = safeguard_cell_place_to_text (&risk->at);
+
+  return g_strconcat (place, "\n", risk->ref, NULL);
+}
+
+static gboolean
+has_certain_limit (const Page *self, const SafeguardYearRisk *risk)
+{
+  const SafeguardYearRecords *all = safeguard_report_get_full_records (self->report);
+
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearGroup, group, all->groups)
+    if (g_strcmp0 (group->name, risk->group) == 0)
+      return is_certain (self, &group->at);
+
+  return TRUE;
+}
+
+/* A doubt about some rows must not hide another risk that is certainly above its limit. Returns
+ * whether any risk is above its limit in the full records, but not in @shown. */
+static gboolean
+add_withheld_risks (Page *self, const GArray *shown)
+{
+  SafeguardYearAsked asked = self->making->asked;
+
+  if (self->making->records->with_guesses == NULL)
+    return FALSE;
+  asked.records = safeguard_report_get_full_records (self->report);
+
+  g_autoptr (GArray) all = safeguard_year_score_risks (&asked);
+  g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  gboolean has_more = FALSE;
+
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearScored, scored, shown)
+    if (scored->is_above)
+      g_hash_table_add (seen, identify_risk (scored->risk));
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearScored, scored, all)
+    if (scored->is_above && g_hash_table_add (seen, identify_risk (scored->risk)))
+      {
+        has_more = TRUE;
+        if (is_certain (self, &scored->risk->at) && has_certain_limit (self, scored->risk))
+          describe_risk (self, scored);
+      }
+
+  return has_more;
+}
+
 static void
 add_risks (Page *self)
 {
@@ -392,7 +442,13 @@ add_risks (Page *self)
     }
   SAFEGUARD_ARRAY_FOREACH (SafeguardYearRisk, risk, self->making->records->risks)
     has_risks |= risk->opened <= self->making->asked.on;
-  if (!has_risks)
+
+  gboolean has_more = add_withheld_risks (self, risks);
+
+  if (has_more)
+    add_point (self, SAFEGUARD_BOARD_NOT_KNOWN,
+               "Risks: some of the records are in doubt, so others may be above their limit.");
+  else if (!has_risks)
     add_unknown (self, "Risks", "risks");
   else if (n_unknown > 0)
     add_point (self, SAFEGUARD_BOARD_NOT_KNOWN, "%u open %s no score or no limit.", n_unknown,
@@ -426,7 +482,8 @@ add_contributions (Page *self)
     }
   if (table == NULL || safeguard_year_records_withholds (self->making->records, "fund", NULL))
     add_point (self, SAFEGUARD_BOARD_NOT_KNOWN,
-               "Unpaid contributions: the money is in doubt, so it is left out.");
+               "Unpaid contributions: the money is in doubt, so %s.",
+               has_unpaid ? "more may be unpaid" : "it is left out");
   else if (n_rows == 0 || has_unknown)
     add_point (self, SAFEGUARD_BOARD_NOT_KNOWN,
                "Unpaid contributions: the files do not show what each partner %s.",
@@ -464,7 +521,11 @@ add_returns (Page *self)
     add_point (self, SAFEGUARD_BOARD_NEEDS_ATTENTION, "%u %s missing from the returns for %s%s%s.",
                n, n == 1 ? "figure is" : "figures are", name,
                agencies->len > 0 ? ", to be provided by " : "", names);
-  else
+  if (safeguard_report_has_lost_row (self->report, "figures"))
+    add_point (self, SAFEGUARD_BOARD_NOT_KNOWN,
+               "Quarterly returns: a row could not be read, so %sfigures may be missing.",
+               n > 0 ? "more " : "");
+  else if (n == 0)
     add_point (self, SAFEGUARD_BOARD_CLEAR, "No figures are missing from the returns for %s.",
                name);
 }

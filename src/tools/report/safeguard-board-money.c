@@ -253,6 +253,64 @@ put_unpaid (
   safeguard_listing_put_pence (listing, is_known, MAX (pence, 0));
 }
 
+/* Whether the doubts about the fund are all about spending, or about rows that were read. */
+static gboolean
+has_all_income (const SafeguardYearlyReport *report)
+{
+  const SafeguardYearRecords *all = safeguard_report_get_full_records (report);
+
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearQuestion, question, all->questions)
+    if (g_strcmp0 (question->kind, "fund") == 0 && !question->is_about_rows
+        && question->parts != SAFEGUARD_PARTS_SPENT)
+      return FALSE;
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearColumn, column, all->columns)
+    if (g_str_equal (column->kind, "fund") && column->certainty == SAFEGUARD_YEAR_GUESSED
+        && !column->is_harmless)
+      return FALSE;
+
+  return !safeguard_report_has_lost_row (report, "fund")
+         && !safeguard_year_records_withholds (report->records, "agencies", NULL);
+}
+
+static gboolean
+has_doubted_payment (const SafeguardYearRecords *all, const char *agency)
+{
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearEntry, entry, all->entries)
+    {
+      if (entry->kind != SAFEGUARD_ENTRY_CONTRIBUTION || g_strcmp0 (entry->party, agency) != 0)
+        continue;
+      if (entry->day <= SAFEGUARD_SOME_DAY)
+        return TRUE;
+      SAFEGUARD_ARRAY_FOREACH (SafeguardYearDoubtedRow, row, all->doubted_rows)
+        if (row->at.row == entry->at.row && g_strcmp0 (row->at.file, entry->at.file) == 0
+            && g_strcmp0 (row->at.sheet, entry->at.sheet) == 0)
+          return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* A doubt about other rows must not hide a contribution that is certainly unpaid. */
+static void
+list_certainly_unpaid (const SafeguardReportMaking *self, SafeguardListing *listing)
+{
+  SafeguardReportMaking full = *self;
+
+  if (!has_all_income (self->report))
+    return;
+  full.records = safeguard_report_get_full_records (self->report);
+
+  Span span = count_span (&full, &self->report->period, 0);
+  g_autoptr (SafeguardYearFund) fund = span.fund;
+
+  if ((span.known & SAFEGUARD_PARTS_RECEIVED) == 0 || !fund->has_contributions)
+    return;
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearSum, sum, fund->contributions)
+    if (sum->agency != NULL && sum->agency->has_agreed && sum->unpaid > 0
+        && !has_doubted_payment (full.records, sum->name))
+      put_unpaid (listing, sum->name, (gint)self->report->year, TRUE, sum->unpaid);
+}
+
 /* It has each partner's agreed contribution for this year, and any arrears from earlier years. */
 static void
 list_unpaid (const SafeguardReportMaking *self, const Span *so_far)
@@ -267,10 +325,13 @@ list_unpaid (const SafeguardReportMaking *self, const Span *so_far)
   gboolean has_payments
       = (so_far->known & SAFEGUARD_PARTS_RECEIVED) != 0 && so_far->fund->has_contributions;
 
-  SAFEGUARD_ARRAY_FOREACH (SafeguardYearSum, sum, so_far->fund->contributions)
-    if (sum->agency != NULL && sum->agency->has_agreed)
-      put_unpaid (listing, sum->name, (gint)self->report->year,
-                  has_payments || sum->agency->has_pledge, sum->unpaid);
+  if (safeguard_year_records_withholds (self->records, "fund", NULL))
+    list_certainly_unpaid (self, listing);
+  else
+    SAFEGUARD_ARRAY_FOREACH (SafeguardYearSum, sum, so_far->fund->contributions)
+      if (sum->agency != NULL && sum->agency->has_agreed)
+        put_unpaid (listing, sum->name, (gint)self->report->year,
+                    has_payments || sum->agency->has_pledge, sum->unpaid);
   SAFEGUARD_ARRAY_FOREACH (SafeguardYearStored, stored, self->records->counted)
     {
       const SafeguardFundRuling *fund

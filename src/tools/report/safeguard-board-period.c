@@ -79,7 +79,7 @@ safeguard_board_set_period (SafeguardYearlyReport *report, const char *text, GEr
 gboolean
 safeguard_board_is_so_far (const SafeguardYearlyReport *report)
 {
-  return report->today <= report->period.last;
+  return report->period.first <= report->today && report->today <= report->period.last;
 }
 
 SafeguardDayNumber

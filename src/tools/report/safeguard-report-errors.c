@@ -3,63 +3,13 @@
 #include "safeguard-report-sections-private.h"
 
 #include "safeguard-ledger-private.h"
-
-/* A date is probably mistyped if no other row of its kind is within this many years of it. */
-constexpr int MAX_GAP_IN_YEARS = 5;
+#include "safeguard-office-row-dates-private.h"
 
 typedef struct
 {
   SafeguardYearRecords *records;
   SafeguardDayNumber first, last; /* of the financial years that the report shows */
 } Search;
-
-/* The dates that show whether a row could count in a year. Every record begins with its place. */
-typedef struct
-{
-  const char *kind;
-  gsize list;       /* in the records */
-  gsize start, end; /* in each record. They are the same for something that takes one day */
-  const char *start_field, *end_field;
-} Dates;
-
-#define DATES(kind, list, Type, start, end, start_field, end_field)                                \
-  {kind,                                                                                           \
-   offsetof (SafeguardYearRecords, list),                                                          \
-   offsetof (Type, start),                                                                         \
-   offsetof (Type, end),                                                                           \
-   start_field,                                                                                    \
-   end_field}
-
-/* Actions come first. */
-static const Dates all_dates[] = {
-    DATES ("actions", actions, SafeguardYearAction, raised, ended, "raised", "finished"),
-    DATES ("risks", risks, SafeguardYearRisk, opened, closed, "opened", "closed"),
-    DATES ("audits", audits, SafeguardYearAudit, done, reported, "done", "reported"),
-    DATES ("disputes", disputes, SafeguardYearDispute, raised, settled, "raised", "settled"),
-    DATES ("meetings", meetings, SafeguardYearMeeting, day, day, "day", "day"),
-    DATES ("training", courses, SafeguardYearCourse, day, day, "day", "day"),
-    DATES ("decisions", decisions, SafeguardYearDecision, day, day, "day", "day"),
-    DATES ("feedback", feedback, SafeguardYearFeedback, day, day, "day", "day"),
-    DATES ("fund", entries, SafeguardYearEntry, day, day, "day", "day"),
-};
-
-static const GArray *
-get_list (const Search *self, const Dates *dates)
-{
-  return G_STRUCT_MEMBER (GArray *, self->records, dates->list);
-}
-
-static const SafeguardCellPlace *
-get_record (const GArray *list, guint i)
-{
-  return (gconstpointer)(list->data + (gsize)i * g_array_get_element_size ((GArray *)list));
-}
-
-static SafeguardDayNumber
-get_day (const SafeguardCellPlace *record, gsize offset)
-{
-  return G_STRUCT_MEMBER (SafeguardDayNumber, record, offset);
-}
 
 /* (transfer full) */
 static char *
@@ -74,34 +24,19 @@ find_other_years (const Search *self)
 {
   GHashTable *rows = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
 
-  for (const Dates *dates = all_dates; dates < all_dates + G_N_ELEMENTS (all_dates); dates++)
-    for (guint i = 0; i < get_list (self, dates)->len; i++)
+  for (const SafeguardRowDates *dates = safeguard_row_dates; dates->start_field != NULL; dates++)
+    for (guint i = 0; i < safeguard_row_dates_get_list (dates, self->records)->len; i++)
       {
-        const SafeguardCellPlace *record = get_record (get_list (self, dates), i);
-        SafeguardDayNumber end = get_day (record, dates->end);
+        const SafeguardCellPlace *record = safeguard_row_dates_get_record (dates, self->records, i);
+        SafeguardDayNumber start = G_STRUCT_MEMBER (SafeguardDayNumber, record, dates->start);
+        SafeguardDayNumber end = G_STRUCT_MEMBER (SafeguardDayNumber, record, dates->end);
 
         if (record->file != NULL
-            && (get_day (record, dates->start) > self->last
-                || (end > SAFEGUARD_SOME_DAY && end < self->first)))
+            && (start > self->last || (end > SAFEGUARD_SOME_DAY && end < self->first)))
           g_hash_table_add (rows, name_row (record));
       }
 
   return rows;
-}
-
-/* The column that contains @at, or the one for @field in that table. NULL if there is none. */
-static SafeguardYearColumn *
-find_column (const Search *self, const SafeguardCellPlace *at, const char *field)
-{
-  SAFEGUARD_ARRAY_FOREACH (SafeguardYearColumn, column, self->records->columns)
-    if (at->row > column->at.row && at->row <= column->last_row
-        && (field != NULL ? g_strcmp0 (column->field, field) == 0
-                          : at->column == 0 || at->column == column->at.column)
-        && g_strcmp0 (at->file, column->at.file) == 0
-        && g_strcmp0 (at->sheet, column->at.sheet) == 0)
-      return column;
-
-  return NULL;
 }
 
 /* Finance's totals show that every payment is in the right year. */
@@ -144,9 +79,10 @@ mark_lost_data (const Search *self)
 
   SAFEGUARD_ARRAY_FOREACH (SafeguardYearRemark, remark, self->records->remarks)
     {
-      SafeguardYearColumn *column = remark->is_lost_cell || remark->is_lost_row
-                                        ? find_column (self, &remark->at, NULL)
-                                        : NULL;
+      SafeguardYearColumn *column
+          = remark->is_lost_cell || remark->is_lost_row
+                ? safeguard_year_records_find_column (self->records, &remark->at, NULL)
+                : NULL;
 
       if (column == NULL || !changes_other_figures (column, remark))
         continue;
@@ -160,62 +96,6 @@ mark_lost_data (const Search *self)
     }
 }
 
-static int
-get_year (SafeguardDayNumber day)
-{
-  return day > SAFEGUARD_SOME_DAY ? safeguard_day_number_get_financial_year (day) : 0;
-}
-
-/* @counts has the number of records in each year. */
-static gboolean
-is_stray (GHashTable *counts, int year)
-{
-  guint n_near = 0;
-
-  for (int near = year - MAX_GAP_IN_YEARS; near <= year + MAX_GAP_IN_YEARS; near++)
-    n_near += GPOINTER_TO_UINT (g_hash_table_lookup (counts, GINT_TO_POINTER (near)));
-
-  return n_near == 1;
-}
-
-/* Such as a payment in 2052, for 2025. Work that takes time can have started long ago. */
-static void
-mark_stray_dates (const Search *self, const Dates *dates, gsize offset, const char *field)
-{
-  const GArray *list = get_list (self, dates);
-  g_autoptr (GHashTable) counts = g_hash_table_new (NULL, NULL);
-  int usual = (int)self->records->year;
-
-  for (guint i = 0; i < list->len; i++)
-    {
-      gpointer year = GINT_TO_POINTER (get_year (get_day (get_record (list, i), offset)));
-
-      g_hash_table_insert (
-          counts, year,
-          GUINT_TO_POINTER (GPOINTER_TO_UINT (g_hash_table_lookup (counts, year)) + 1));
-    }
-  for (guint i = 0; i < list->len && usual != 0; i++)
-    {
-      const SafeguardCellPlace *record = get_record (list, i);
-      SafeguardDayNumber day = get_day (record, offset);
-      int year = get_year (day);
-      gboolean is_far
-          = year > usual + MAX_GAP_IN_YEARS
-            || (dates->start == dates->end && year != 0 && year < usual - MAX_GAP_IN_YEARS);
-      SafeguardYearColumn *column
-          = is_far && (day < self->first || day > self->last) && is_stray (counts, year)
-                ? find_column (self, record, field)
-                : NULL;
-
-      if (column != NULL)
-        add_error (
-            self, column,
-            &(SafeguardYearRemark){{record->file, record->sheet, record->row, column->at.column},
-                                   SAFEGUARD_YEAR_REMARK_FAULT,
-                                   "this date is many years from the others, so check its year"});
-    }
-}
-
 void
 safeguard_report_mark_errors (SafeguardYearlyReport *self)
 {
@@ -226,13 +106,24 @@ safeguard_report_mark_errors (SafeguardYearlyReport *self)
          safeguard_financial_year_end ((gint)self->year)};
 
   mark_lost_data (&search);
-  mark_stray_dates (&search, &all_dates[0], offsetof (SafeguardYearAction, due), "due");
-  for (const Dates *dates = all_dates; dates < all_dates + G_N_ELEMENTS (all_dates); dates++)
+}
+
+gboolean
+safeguard_report_has_lost_row (const SafeguardYearlyReport *self, const char *kind)
+{
+  const SafeguardYearRecords *records = safeguard_report_get_full_records (self);
+
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearRemark, remark, records->remarks)
     {
-      mark_stray_dates (&search, dates, dates->start, dates->start_field);
-      if (dates->end != dates->start)
-        mark_stray_dates (&search, dates, dates->end, dates->end_field);
+      const SafeguardYearColumn *column
+          = remark->is_lost_row ? safeguard_year_records_find_column (records, &remark->at, NULL)
+                                : NULL;
+
+      if (column != NULL && g_str_equal (column->kind, kind))
+        return TRUE;
     }
+
+  return FALSE;
 }
 
 void

@@ -146,6 +146,8 @@ void safeguard_report_write_wanted_totals (const SafeguardYearlyReport *self,
 void safeguard_report_mark_errors (SafeguardYearlyReport *self);
 /* Removes each indicator's figure that another row contradicts. Call it after that. */
 void safeguard_report_blank_conflicts (SafeguardYearlyReport *self);
+/* Whether a row with data was skipped in a table of @kind. */
+gboolean safeguard_report_has_lost_row (const SafeguardYearlyReport *self, const char *kind);
 /* Tells the business unit that figures are left out until it corrects @error. */
 void safeguard_report_note_error (SafeguardYearlyReport *self, const SafeguardYearRemark *error);
 /* Marks the sections that lack a guessed column, and lists the questions. Call it after all the

@@ -114,9 +114,10 @@ function headline(answer, things, children) {
   const isPartial = answer.unknown.length > 0;
   if (isPartial && Object.values(answer.duties).every(states => Object.keys(states).length === 0))
     return 'There is not enough data to tell whether anything is overdue';
-  return `Nothing ${then ? 'was' : 'is'} overdue${day} for ${
-    answer.children === 1 ? 'this child' : `these ${count(answer.children)} children`}${
-    isPartial ? ', based on the data in your files' : ''}`;
+  const whom = answer.children === 1 ? 'this child' : `these ${count(answer.children)} children`;
+  if (isPartial)
+    return `Some work could not be checked for ${whom}. The rest ${then ? 'was' : 'is'} not overdue${day}`;
+  return `Nothing ${then ? 'was' : 'is'} overdue${day} for ${whom}`;
 }
 
 /**

@@ -26,13 +26,14 @@ def _parts(given: Any) -> List[Any]:
 
 def reader(read: Callable[..., Any], read_bytes: Callable[..., Any]) -> Callable[..., Any]:
     """`read` for paths, tables of pandas and bytes alike, one or several, in a list or a dict."""
-    def call(paths: Union[Any, Iterable[Any]], *arguments: Any, **named: Any) -> Any:
+    def call(paths: Union[Any, Iterable[Any]], *arguments: Any, _today: Optional[datetime.date] = None,
+             **named: Any) -> Any:
         parts = _parts(paths.values() if isinstance(paths, Mapping) else paths)
         from_paths = all(map(_is_path, parts))
         content = parts if from_paths else [_content(part) for part in parts]
         one = read if from_paths else read_bytes
         caseload = one(content, *arguments, **named)
-        today = datetime.datetime.now(LONDON).date()
+        today = _today or datetime.datetime.now(LONDON).date()
         # The library reads no clock, and nobody is late on a day that is still to come.
         if not arguments and named.get('year') is None and today < caseload.get_last_day():
             return one(content, **{**named, 'year': today.isoformat()})

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Lets an area read a business unit's or a council's files, with its own packs, rules and date."""
 import functools
+import json
 from typing import Any, Callable, Optional
 
 from gi.module import get_introspection_module
@@ -16,6 +17,11 @@ def _list(files: Any) -> list[Any]:
 
 def _are_records(items: list[Any]) -> bool:
     return not any(map(values.is_path, items))
+
+
+def _get_date(area: Any) -> Any:
+    """An empty record gives the area's current date, as the library reads it."""
+    return area.create('meeting').evaluate().on
 
 
 def _with_area(method: Callable[..., Any], position: int, area: str) -> Callable[..., Any]:
@@ -57,14 +63,23 @@ def adapt() -> None:
             raise TypeError('give a year or a period, but not both')
         dates = year if period is None else period
         if returns is None and _are_records(items):
-            return report_of_records(self, items, dates, on)
-        return _raw.Report.read(items, None if returns is None else _list(returns), dates, self.id,
-                                self.create('meeting').evaluate().on if on is None else on,
-                                safeguard_due.find_settings(self)[0])
+            made = report_of_records(self, items, dates, on)
+        else:
+            made = _raw.Report.read(items, None if returns is None else _list(returns), dates, self.id,
+                                    _get_date(self) if on is None else on, safeguard_due.find_settings(self)[0])
+        # In C, one argument takes a year or a period, so only the result shows which it was.
+        if period is not None and 'period' not in json.loads(made.to_json()):
+            raise ValueError("period must be a quarter or a month, such as '2025-26 Q3'. "
+                             'For the yearly report, give year instead')
+        return made
 
     def caseload(self: Any, files: Any, **named: Any) -> Any:
-        """Reads a council's files. It takes `year` and `by`, as Caseload.read() does."""
-        return _raw.Caseload.read(files, area=self.id, catalogue=safeguard_due.find_settings(self)[0], **named)
+        """Reads a council's files. It takes `year` and `by`, as Caseload.read() does.
+
+        Without `year`, it reports up to this area's current date, if the files' year has not ended by then.
+        """
+        return _raw.Caseload.read(files, area=self.id, catalogue=safeguard_due.find_settings(self)[0],
+                                  _today=_get_date(self), **named)
 
     for method in (year, report, caseload):
         setattr(_raw.Area, method.__name__, safeguard_area._with_path(method))
