@@ -29,11 +29,12 @@ EMPTY_DATES = ('Finished', 'Closed', 'Done on', 'Reported on', 'Date notified', 
 NUMBER = re.compile(r'£?\d[\d,]*(?:\.\d+)?%?')
 
 
-def spoil(heading, text):
-    """Values that are no longer plausible. Another name, title or reference would be."""
+def spoil(heading, text, row):
+    """Values that are no longer plausible. Another name, title or reference would be, and so would a cancelled
+    session with no date."""
     if re.fullmatch(r'\d\d/\d\d/\d{4}', text):
         return ['32' + text[2:], text[:3] + '13' + text[5:] + '0', text[:-2] + '52'] + (
-            [''] if heading in ('Date', 'Date known') else [])
+            [''] if heading in ('Date', 'Date known') and 'Cancelled' not in row else [])
     if heading in ('State', 'Status', 'Kind') or not text and heading in EMPTY_DATES:
         return ['xx?']
     if re.fullmatch(r'\d+\.\d\d', text):
@@ -76,7 +77,7 @@ def list_spoilt():
     for name, table in FILES.items():
         for row in range(1, 3 if IS_QUICK else len(table)):
             for column, text in enumerate(table[row]):
-                values = spoil(table[0][column], text)
+                values = spoil(table[0][column], text, table[row])
                 for value in values[(row + column) % len(values):][:1] if IS_QUICK and values else values:
                     copy = [list(cells) for cells in table]
                     copy[row][column] = value

@@ -104,6 +104,11 @@ class WithheldTest(Report):
         self.confirm()
         self.assertEqual(self.paper()['tables']['activity'], before)
 
+    def test_an_undated_payment_may_be_from_a_later_quarter(self):
+        self.replace('ledger.csv', '27/03/2026', '')
+        self.assertIsNone(rows(self.paper(), 'money')['Spending']['year_so_far'])
+        self.assertEqual(rows(self.paper('2025-26 Q4'), 'money')['Spending']['year_so_far'], 16306681)
+
     def test_a_course_with_no_date(self):
         self.replace('training.csv', '17/06/2025', '')
         self.assertIsNone(self.total('training', 'came'))

@@ -25,12 +25,13 @@ typedef struct
 
 /* The sides of the fund whose rows can show what moved from @first to @last in @year. A row with no
  * date, or a budget sheet's total, cannot be placed in a quarter. It belongs only to the year so
- * far, which has 0 as @first. */
+ * far, which has 0 as @first. A row with no date may be later than @last, unless @is_latest. */
 static SafeguardFundParts
 find_dated_sides (const SafeguardYearRecords *records,
                   guint year,
                   SafeguardDayNumber first,
-                  SafeguardDayNumber last)
+                  SafeguardDayNumber last,
+                  gboolean is_latest)
 {
   SafeguardFundParts dated = 0, undated = 0;
 
@@ -41,8 +42,9 @@ find_dated_sides (const SafeguardYearRecords *records,
         continue;
 
       gboolean is_total = entry->is_from_budget || entry->day <= SAFEGUARD_SOME_DAY;
+      gboolean may_be_later = entry->day > SAFEGUARD_SOME_DAY ? entry->day > last : !is_latest;
 
-      *(is_total && (first != 0 || entry->day > last) ? &undated : &dated)
+      *(is_total && (first != 0 || may_be_later) ? &undated : &dated)
           |= entry->kind == SAFEGUARD_ENTRY_SPENDING ? SAFEGUARD_PARTS_SPENT
                                                      : SAFEGUARD_PARTS_RECEIVED;
     }
@@ -74,15 +76,16 @@ count_span (const SafeguardReportMaking *self,
 {
   guint year = (guint)safeguard_day_number_get_financial_year (period->first);
   SafeguardDayNumber last = MIN (period->last, self->asked.on);
+  gboolean is_latest = last >= MIN (self->report->today, safeguard_financial_year_end ((gint)year));
   Span span = {safeguard_year_fund_new_between (self->records, year, first, last)};
 
   if (!span.fund->is_too_large && period->first <= last
       && (first == 0
           || safeguard_board_is_covered (self->records->entries, offsetof (SafeguardYearEntry, day),
                                          period)))
-    span.known
-        = (find_dated_sides (self->records, year, first, last) | SAFEGUARD_PARTS_BROUGHT_FORWARD)
-          & find_trusted_sides (self->records, year);
+    span.known = (find_dated_sides (self->records, year, first, last, is_latest)
+                  | SAFEGUARD_PARTS_BROUGHT_FORWARD)
+                 & find_trusted_sides (self->records, year);
 
   return span;
 }
