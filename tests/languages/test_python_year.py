@@ -43,7 +43,7 @@ class YearTest(unittest.TestCase):
         self.assertNotIn('no_fund_events', answer)
         answer = read(*(f'0{day}/05/2025,Police,Contribution,50000000000000000,' for day in (1, 2)))
         self.assertEqual(answer['fund_events'], [])
-        self.assertIn('too large', answer['no_fund_events'])
+        self.assertEqual([(question['kind'], question['row']) for question in answer['questions']], [('fund', 2)])
 
     def test_a_budget_is_copied_only_if_there_is_one_for_the_year(self):
         for sheet, expected in (('Heading,Budget,Spent\nStaffing,70,52\nTraining,5,1\nTotal,75,53', [7000, 500]),
