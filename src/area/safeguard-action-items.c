@@ -193,6 +193,7 @@ add_step (const Actions *self,
           parts.brief = brief
               = safeguard_short_headline_new (act, by, parts.state == SAFEGUARD_ITEM_STATE_OVERDUE);
         }
+      parts.headline_has_time = by != NULL;
       parts.by = by != NULL ? NULL : "no due date is recorded";
     }
   safeguard_plan_add (self->plan, &parts);

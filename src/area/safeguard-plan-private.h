@@ -22,6 +22,8 @@ struct _SafeguardPlan
   GPtrArray *items;      /* of SafeguardChecklistItem, in the order of the process */
   /* An item that the answer's headline asks for after its first step, or NULL. Borrowed. */
   SafeguardChecklistItem *also_asked;
+  /* The date of the last report, for protective steps that name no entry. 0 if there is none. */
+  SafeguardDayNumber last_report;
   SafeguardRecordStatus status;
   gboolean closes_when_done; /* the status becomes "closed" if no item is open */
 

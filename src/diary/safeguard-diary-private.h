@@ -42,3 +42,7 @@ GPtrArray *safeguard_diary_find (SafeguardDiary *self,
                                  SafeguardDayNumber from,
                                  SafeguardDayNumber to,
                                  GPtrArray **earlier);
+
+/* The time that is left, in words. Once a date has passed, every entry of a list counts in days,
+ * whatever its timescale's unit. @at may be NULL. (transfer full) (nullable) */
+char *safeguard_diary_entry_describe_left (SafeguardDiaryEntry *self, GDateTime *at);

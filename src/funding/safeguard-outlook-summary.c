@@ -3,6 +3,7 @@
 #include "safeguard-outlook-private.h"
 
 #include "safeguard-division-private.h"
+#include "safeguard-summary-rows-private.h"
 
 #define MAX_IN_ROW 6
 
@@ -65,6 +66,16 @@ set_rule (const SafeguardOutlook *self, SafeguardSummaryParts *parts)
   safeguard_summary_add_to_rule (parts, "The amounts are from your records.");
 }
 
+/* Such a row has no answer, so only programs get it. */
+static gboolean
+lacks_forecast (const SafeguardOutlook *self)
+{
+  const GPtrArray *findings = self->findings[SAFEGUARD_OUTLOOK_FORECAST];
+
+  return findings->len == 1
+         && g_str_equal (safeguard_finding_get_code (findings->pdata[0]), "forecast-not-possible");
+}
+
 void
 safeguard_outlook_summarise (const SafeguardOutlook *self,
                              gboolean as_headline,
@@ -94,6 +105,8 @@ safeguard_outlook_summarise (const SafeguardOutlook *self,
                                        : g_strdup_printf ("%s has ended, and nothing is proposed "
                                                           "for next year.",
                                                           self->statement->year_text);
+      else if (rows[i].topic == SAFEGUARD_OUTLOOK_FORECAST && lacks_forecast (self))
+        safeguard_summary_add_row (parts, SAFEGUARD_HIDDEN_ROW ("forecast"), text);
       else if (text != NULL)
         safeguard_summary_add_row (parts, rows[i].name, text);
     }

@@ -303,7 +303,7 @@ safeguard_right_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts
   if (self->found.ground == SAFEGUARD_RIGHT_SILENT)
     {
       safeguard_summary_set_rule (out, ruling->layers, NULL, NULL, NULL);
-      g_free (out->rule);
+      safeguard_summary_clear_rule (out);
       out->rule = g_strdup (safeguard_phrase ("right-no-rule"));
     }
   /* "May not" and "not said" are of little use without the terms of the rule. */

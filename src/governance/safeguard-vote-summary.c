@@ -277,7 +277,7 @@ tell_no_rule (SafeguardVoteRuling *self, SafeguardSummaryParts *out)
   g_autofree char *listed = safeguard_join (ids, " or ");
 
   set_headline (self, "the outcome is undecided", out);
-  g_free (out->rule);
+  safeguard_summary_clear_rule (out);
   out->rule = ids->len > 0
                   ? g_strdup_printf ("The documents included in libsafeguard have no voting rule, "
                                      "unless the vote was on %s.",

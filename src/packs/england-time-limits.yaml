@@ -74,7 +74,7 @@ timescale-words:
     at-once-by: the social worker or lead practitioner
     first-screen:
       headline: Complete the assessment {by}
-      late: See the child today, then complete the assessment
+      late: See the child today, then complete the assessment (overdue since {day})
       short: complete the assessment
       after: referral-decision
       steps:
@@ -281,7 +281,7 @@ timescale-words:
     at-once-by: the person with the concern
     first-screen:
       headline: Tell the council about the private fostering {by}
-      late: Tell the council about the private fostering today
+      late: Tell the council about the private fostering today (overdue since {day})
       short: tell the council
       steps:
         - {do: "Tell the council who will care for the child. If the arrangement starts sooner, tell them at once.", who: "carer, parent and anyone arranging it"}

@@ -177,7 +177,7 @@ add_unpublished_report (SafeguardSummaryParts *out)
   g_free (out->headline);
   g_free (out->brief);
   g_free (out->why);
-  g_free (out->rule);
+  safeguard_summary_clear_rule (out);
   out->urgency = SAFEGUARD_URGENCY_NEXT;
   out->basis = SAFEGUARD_BASIS_LAW;
   out->headline

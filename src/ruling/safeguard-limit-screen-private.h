@@ -75,3 +75,5 @@ void safeguard_limit_screen_tell_end (const SafeguardLimitScreen *self,
 void safeguard_limit_screen_add_notices (const SafeguardLimitScreen *self,
                                          SafeguardClock *clock,
                                          SafeguardClock *soonest);
+/* Whether the headline of @rule says when its step is due. */
+gboolean safeguard_limit_headline_has_time (const SafeguardTimescaleRule *rule);

@@ -116,7 +116,7 @@ safeguard_limit_screen_say_by (const SafeguardLimitScreen *self, SafeguardClock 
       || is_range_near (self, clock))
     return g_strdup (self->when);
 
-  g_autofree char *named = safeguard_clock_name_due (clock);
+  g_autofree char *named = safeguard_summary_name_due (clock);
   g_autofree char *day = named == NULL ? safeguard_day_number_to_text (due) : NULL;
 
   return safeguard_phrase_fill (safeguard_limit_is_late (clock) ? "summary-was-due" : "summary-by",
@@ -354,6 +354,15 @@ say_why (const SafeguardLimitScreen *self,
                       : rule->citations);
 }
 
+gboolean
+safeguard_limit_headline_has_time (const SafeguardTimescaleRule *rule)
+{
+  const char *headline
+      = safeguard_node_as_text (safeguard_timescale_rule_find_screen (rule, "headline"), NULL);
+
+  return headline == NULL || strstr (headline, "{by}") != NULL;
+}
+
 void
 safeguard_limit_tell_headline (SafeguardSummaryParts *out,
                                const SafeguardTimescaleRule *rule,
@@ -368,9 +377,12 @@ safeguard_limit_tell_headline (SafeguardSummaryParts *out,
   const char *act
       = safeguard_node_as_text (safeguard_timescale_rule_find_screen (rule, "short"), NULL);
 
+  g_autofree char *due = late != NULL ? safeguard_clock_name_due ((SafeguardClock *)clock) : NULL;
+  g_autofree char *dated = due != NULL ? fill_words (headline, "day", due) : NULL;
+
   g_free (out->headline);
   g_free (out->brief);
-  out->headline = headline != NULL ? fill_words (headline, "by", by)
+  out->headline = headline != NULL ? fill_words (dated != NULL ? dated : headline, "by", by)
                                    : safeguard_phrase_fill ("summary-act", "act", rule->name, "by",
                                                             by, (char *)NULL);
   out->brief = act != NULL ? safeguard_short_headline_new (act, by, safeguard_limit_is_late (clock))

@@ -11,7 +11,7 @@ void
 safeguard_answer_summary_set_source (SafeguardSummaryParts *parts, SafeguardSummary *other)
 {
   parts->basis = safeguard_summary_get_basis (other);
-  g_free (parts->rule);
+  safeguard_summary_clear_rule (parts);
   parts->rule = g_strdup (safeguard_summary_get_rule (other));
 }
 

@@ -5,6 +5,8 @@
 
 /* The id of the notice that the checklist has overdue work which the summary leaves out. */
 #define SAFEGUARD_NOTICE_HIDDEN_OVERDUE "hidden-overdue"
+/* The id of the notice that asks whether a child is safe until the offices open. */
+#define SAFEGUARD_NOTICE_SAFE_UNTIL "safe-until"
 
 /* Where a summary shows a notice. */
 typedef struct

@@ -85,7 +85,9 @@ safeguard_summary_ask_if_safe_until (SafeguardSummaryParts *self, const char *da
       = safeguard_phrase_fill ("summary-others-safe-until", "day", day, "ring", ring, (char *)NULL);
 
   add_with_kind (self, usual,
-                 (SafeguardNoticeKind){.is_about_safety = TRUE, .after_death = after_death});
+                 (SafeguardNoticeKind){.is_about_safety = TRUE,
+                                       .id = SAFEGUARD_NOTICE_SAFE_UNTIL,
+                                       .after_death = after_death});
 }
 
 static void

@@ -47,7 +47,7 @@ safeguard_summary_reword_outside_england (SafeguardSummaryParts *self,
   /* Keep a warning not to tell the family. Other advice about them describes England's process. */
   if (!self->danger && self->tell_family == SAFEGUARD_TELL_FAMILY_YES)
     safeguard_summary_set_family (self, safeguard_phrase ("outside-family"), self->tell_family);
-  g_free (self->rule);
+  safeguard_summary_clear_rule (self);
   self->rule = safeguard_phrase_fill ("outside-rule", "nation", place->nation, (char *)NULL);
   self->basis = SAFEGUARD_BASIS_MODEL;
   safeguard_summary_add_safety_notice (self, place->says);

@@ -32,6 +32,7 @@ safeguard_summary_parts_copy (const SafeguardSummaryParts *self)
   copy.family = g_strdup (self->family);
   copy.why = g_strdup (self->why);
   copy.rule = g_strdup (self->rule);
+  copy.rule_source = self->rule_source != NULL ? g_object_ref (self->rule_source) : NULL;
   copy.level = g_strdup (self->level);
   copy.notices = g_ptr_array_new ();
   copy.notice_kinds = NULL;
@@ -61,7 +62,7 @@ safeguard_summary_parts_clear (SafeguardSummaryParts *self)
   g_free (self->family);
   g_free (self->why);
   g_free (self->level);
-  g_free (self->rule);
+  safeguard_summary_clear_rule (self);
   free_array (self->notices, g_free);
   g_clear_pointer (&self->notice_kinds, g_hash_table_unref);
   free_array (self->row_names, g_free);

@@ -14,6 +14,9 @@ typedef struct
   gboolean is_short; /* otherwise it leaves out nothing */
   gboolean headline_has_step, headline_has_time;
   gboolean is_under_way;       /* the level and the first questions are settled */
+  gboolean has_main_row;       /* the first row is the main answer */
+  gboolean repeats_source;     /* the rule only names the source that the reason gives */
+  gsize n_overdue_bytes;       /* at the end of the headline, which are about other tasks */
   const char *repeated_id;     /* of a notice that another line repeats; a static string or NULL */
   const char *repeated_notice; /* that notice, once the summary is made */
 } SafeguardTextLayout;
@@ -42,8 +45,10 @@ typedef struct
   char *level;          /* programs written for 1.2 show no rows, so their `why` starts with it */
   SafeguardBasis basis; /* set with @rule */
   char *rule;
-  GPtrArray *row_names, *rows; /* of char *; NULL until the first row is added */
-  GListModel *limits;          /* citations of a timescale that is unchecked in its newer edition */
+  SafeguardCitation *rule_source; /* what @rule is from, or NULL */
+  gboolean is_rule_only_source;   /* @rule says whose it is and names that source, and no more */
+  GPtrArray *row_names, *rows;    /* of char *; NULL until the first row is added */
+  GListModel *limits;  /* citations of a timescale that is unchecked in its newer edition */
   const char *officer; /* while steps are added: the designated officer's contact, or NULL */
   SafeguardTextLayout layout;
 } SafeguardSummaryParts;
@@ -97,6 +102,9 @@ void safeguard_summary_set_headline (SafeguardSummaryParts *self,
                                      const char *brief);
 /* Adds a row that is shown after the steps, such as "level" or "vote". @name is in lower case. */
 void safeguard_summary_add_row (SafeguardSummaryParts *self, const char *name, const char *text);
+/* Adds the row that answers the record's main question, which is shown before the steps. */
+void
+safeguard_summary_add_main_row (SafeguardSummaryParts *self, const char *name, const char *text);
 void safeguard_summary_remove_rows (SafeguardSummaryParts *self);
 /* Sets the line that says whose rule is used, from its @citations: "Leeds's own rule: @says." @says
  * has no capital or full stop. If it is NULL, the line names the document. A suggestion continues
@@ -106,6 +114,11 @@ void safeguard_summary_set_rule (SafeguardSummaryParts *self,
                                  GListModel *citations,
                                  const char *says,
                                  const char *topic);
+/* Call this before giving that line any other text. */
+void safeguard_summary_clear_rule (SafeguardSummaryParts *self);
+/* Shortens the reason or that line, if both would name the same source. */
+void safeguard_summary_name_source_once (SafeguardSummaryParts *self,
+                                         const SafeguardLayers *layers);
 /* Adds a sentence to that line. */
 void safeguard_summary_add_to_rule (SafeguardSummaryParts *self, const char *sentence);
 /* "Leeds's", or "your partnership's" for England. (transfer full) */
@@ -120,7 +133,9 @@ SafeguardEmergencyService safeguard_emergency_service_read (const SafeguardNode 
                                                             SafeguardIssueLog *log);
 /* Whether the duty is still open, and has a due date that is not just a suggestion. */
 gboolean safeguard_summary_is_owed (SafeguardClock *clock);
-/* "by Tue 5 Jan 2027", or "today: it was due on ..."; (transfer full) */
+/* The due date, to follow "by". It has no time that nobody gave. (transfer full) (nullable) */
+char *safeguard_summary_name_due (SafeguardClock *clock);
+/* "by Tue 5 Jan 2027", or "today (overdue since ...)". (transfer full) */
 char *safeguard_summary_say_by (SafeguardClock *clock);
 /* Adds the open duties as steps, in order of due date, until the summary is full. */
 void safeguard_summary_add_clocks (SafeguardSummaryParts *self,

@@ -303,7 +303,8 @@ test_steps_without_facts (void)
 
       g_assert_nonnull (strstr (safeguard_summary_get_headline (waiting), "referral"));
       g_assert_null (safeguard_summary_get_row (waiting, "level"));
-      g_assert_null (safeguard_summary_get_row_names (waiting)[0]);
+      g_assert_cmpstr (safeguard_summary_get_row_names (waiting)[0], ==, "stage");
+      g_assert_null (safeguard_summary_get_row_names (waiting)[1]);
       add (record, "referral-decided", day, NULL);
 
       g_autoptr (SafeguardResult) result = evaluate (record);

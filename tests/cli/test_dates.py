@@ -202,7 +202,7 @@ class DatesTest(CommandTest):
             lines = self.text('due', '--clock', clock, '--from', start).splitlines()
             self.assertEqual(lines[0], first)
             self.assertLessEqual(len(lines), 20)
-        self.assertIn('today, as it was due on Mon 29 Jan 2024', self.text(
+        self.assertIn('today (overdue since Mon 29 Jan 2024)', self.text(
             'due', '--clock', 'icpc', '--from', '2024-01-08', '--at', '2025-12-01'))
         self.assertIn('1 year and 10 months late', self.text(
             'due', '--clock', 'icpc', '--from', '2024-01-08', '--at', '2025-12-01'))

@@ -100,7 +100,7 @@ class DiaryTest(CommandTest):
         self.assertLessEqual(len(lines), 25)
         self.assertTrue(lines[0].startswith(f'{len(overdue)} overdue, '), lines[0])
         self.assertIn(f'  and {len(overdue) - 7} more (see --explain)', lines)
-        self.assertIn('1 year and 2 months late', lines[1])
+        self.assertIn('429 days late', lines[1])
         self.assertEqual(answer['outside'], 0)
         whole = self.text('duties', *window, '--explain')
         for entry in answer['entries']:

@@ -93,7 +93,7 @@ class FirstDaysTest(CommandTest):
         """72 hours end on a known day, whatever the hour."""
         (_, answer), = self.journeys(['child-found-or-returned'], [TODAY], ['england'])
         self.assertEqual(answer['summary']['headline'],
-                         'Ask the child what happened. Hold the return home interview by Sun 27 Dec 2026 00:00.')
+                         'Ask the child what happened. Hold the return home interview by the start of Sun 27 Dec 2026.')
 
     def test_a_serious_incident_is_notified_and_then_reviewed(self):
         for _, answer in self.journeys(['authority-aware'], [TODAY], self.areas()):

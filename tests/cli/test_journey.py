@@ -49,7 +49,8 @@ SCREENS = (
       ('See the child', 'social worker', None),
       ('Complete the assessment', "children's social care", '2027-03-02')]),
     ('2026-12-24T21:00', [('referral-received', '2026-12-22'), ('significant-harm-suspected', '2026-12-24T20:30')],
-     'now', 'Hold the strategy discussion today, and begin child protection enquiries (section 47)',
+     'now', 'Hold the strategy discussion today, and begin child protection enquiries (section 47). '
+     'Overdue: the decision on the referral.',
      [('how to keep the child safe', 'social worker', None),
       ('Begin the section 47 enquiries', 'social worker', None)]),
     ('2026-12-24T11:00', [('referral-received', '2026-12-22'), ('strategy-discussion', '2026-12-24T10:00')],
@@ -268,7 +269,8 @@ class JourneyTest(CommandTest):
     def test_what_is_late_is_done_today(self):
         summary = self.summary('2026-12-24T11:00', ('referral', '2026-10-12'), ('referral-decided', '2026-10-13'))
         self.assertEqual(summary['urgency'], 'today')
-        self.assertEqual(summary['headline'], 'See the child today, then complete the assessment')
+        self.assertEqual(summary['headline'],
+                         'See the child today, then complete the assessment (overdue since Mon 14 Dec 2026)')
         self.assertEqual([step['due'] for step in summary['steps']], ['2026-12-14', None, None])
 
     def test_two_councils_share_an_enquiry(self):
@@ -289,7 +291,7 @@ class JourneyTest(CommandTest):
             answer = self.answer('journey', name, '--child', 'A-1', '--at', '2026-03-31')
             self.assertEqual([(one['id'], one['due']) for one in answer['result']['unknown']], expected, name)
         shown = self.text('journey', 'own.csv', '--child', 'A-1', '--at', '2026-03-31')
-        self.assertIn('it was due on Wed 28 May 2025', ' '.join(shown.split()))
+        self.assertIn('overdue since Wed 28 May 2025', ' '.join(shown.split()))
 
     def test_an_area_has_its_own_limits(self):
         self.file('town.yaml', TOWN)
@@ -316,7 +318,7 @@ class JourneyTest(CommandTest):
     def test_a_child_of_the_census(self):
         out = self.text('journey', str(CENSUS), '--child', 'C-07')
         self.assertIn('C-07: Child protection plan since Mon 6 Nov 2023', out)
-        self.assertIn('Hold the review conference today, as it was due on Tue 6 Feb 2024', out)
+        self.assertIn('Hold the review conference today (overdue since Tue 6 Feb 2024)', out)
         self.assert_refused(('journey', str(CENSUS), '--child', 'nobody'), 'unknown-person', 'has that ID')
 
 

@@ -62,8 +62,9 @@ BEGAN = (
      'by Sun 27 Dec 2026 02:00'),
     ('goes-missing', {'goes-missing': '2026-12-22', 'child-found-or-returned': '2026-12-23T20:00'}, '2026-12-26',
      'by Sat 26 Dec 2026 20:00'),
-    ('in-police-protection', {'taken-into-police-protection': '2026-12-23'}, '2026-12-26', 'by Sat 26 Dec 2026 00:00'),
-    ('goes-missing', {'child-found-or-returned': '2026-12-23'}, '2026-12-26', 'by Sat 26 Dec 2026 00:00'),
+    ('in-police-protection', {'taken-into-police-protection': '2026-12-23'}, '2026-12-26',
+     'by the start of Sat 26 Dec 2026'),
+    ('goes-missing', {'child-found-or-returned': '2026-12-23'}, '2026-12-26', 'by the start of Sat 26 Dec 2026'),
     ('fgm-found', {'fgm-found': '2026-12-23'}, '2026-12-24', 'today, which is the due date'),
 )
 # What people call it, and the first line of the answer for 23 December 2026, 10 o'clock.
@@ -71,7 +72,8 @@ ASKED = (
     ('FGM report', 'Report the FGM to the police yourself by Thu 24 Dec 2026'),
     ('mandatory reporting', 'Report the FGM to the police yourself by Thu 24 Dec 2026'),
     ('private fostering visit', 'Visit the home and see the child by Wed 6 Jan 2027'),
-    ('private fostering notification', 'Tell the council about the private fostering today'),
+    ('private fostering notification',
+     'Tell the council about the private fostering today (overdue since Wed 11 Nov 2026)'),
     ('missing child interview', 'Hold the return home interview by Sat 26 Dec 2026 10:00'),
     ('allegation against a teacher', "Tell the council's designated officer by Thu 24 Dec 2026"),
     ('police protection order', 'Decide today where the child can safely go next'),

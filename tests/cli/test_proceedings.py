@@ -137,7 +137,7 @@ class ProceedingsTest(CommandTest):
             shown = self.incident(sign, 'child-died', 'in-area')
             self.assertIn('Start the joint agency response now. Notifying the national panel is also overdue.',
                           ' '.join(shown.split()))
-            self.assertRegex(shown, r'today, as it was due on Tue 8 Dec 2026')
+            self.assertRegex(shown, r'overdue since Tue 8 Dec 2026')
         asked = 'Is abuse or neglect of the child known or suspected?'
         self.assertIn(asked, self.incident('child-died', 'in-area', absent=['abuse', 'neglect']))
         self.assertIn(asked, self.incident('child-died', 'in-area', 'neglect',
@@ -257,14 +257,14 @@ class ProceedingsTest(CommandTest):
         self.assertEqual(shown.splitlines()[0], 'Send the rapid review to the national panel by Wed 30 Oct 2019')
         self.assertRegex(shown, r'  do +Gather the facts')
         self.assertRegex(shown, r'  who +the Rapid Review Panel')
-        self.assertRegex(shown, r'  when +by Wed 30 Oct 2019')
+        self.assertEqual(shown.count('Wed 30 Oct 2019'), 1)
         self.assertRegex(shown, r'  why +The national panel has been notified, and a rapid review follows. \(Safeguarding')
 
     def test_what_is_overdue_is_told_once(self):
         aware = {'id': 'r-1', 'events': NOTIFIED[:1]}
         shown = self.show('review', aware, '--at', '2019-10-16T09:00')
-        self.assertRegex(shown, r'^Decide .* notify the national panel today, as it\swas due on Mon 14 Oct 2019')
-        self.assertRegex(shown, r'  when +today, as it was due on Mon 14 Oct 2019')
+        self.assertRegex(shown, r'^Decide .* notify the national panel today \(overdue\ssince Mon 14 Oct 2019')
+        self.assertRegex(shown, r'  when +overdue since Mon 14 Oct 2019')
         self.assertNotIn('Requirements not met', shown)
 
     def test_what_is_due_sooner_comes_first(self):
@@ -280,7 +280,7 @@ class ProceedingsTest(CommandTest):
     def test_text_speaks_for_today(self):
         """Without --at, people and programs both ask about now."""
         aware = {'id': 'r-1', 'events': NOTIFIED[:1]}
-        self.assertRegex(self.show('review', aware), r'today, as it was due on Mon 14 Oct 2019')
+        self.assertRegex(self.show('review', aware), r'overdue since Mon 14 Oct 2019')
         answer = self.answer('review', '--policy', 'stockport', '-',
                              given=json.dumps(aware).encode())
         self.assertIn('overdue', [clock['state'] for clock in answer['clocks']])

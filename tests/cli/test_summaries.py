@@ -24,6 +24,7 @@ DONE = re.compile(r'\b(?:(?:has|have) (?:already )?been|was|were) (?!due\b|not\b
 CLAIMS = {
     'incident has been identified': {'authority-aware'},
     'national panel has been notified': {'notification-sent'},
+    'national panel was notified': {'notification-sent'},
     'rapid review has been held': {'review-undertaken'},
     'is with the Panel': {'rapid-review-sent'},
     'rapid review was sent': {'rapid-review-sent'},

@@ -172,7 +172,7 @@ class RecurringDuty(unittest.TestCase):
     def test_the_next_quarter_inherits_nothing_from_a_missed_one(self):
         events = self.OPENED + agree('06-15', '07-20', 'subgroup-reports')
         self.assertEqual([task(see(events, day), 'subgroup-reports')[1] for day in ('06-16', '07-10', '11-02')],
-                         ['07-20', '07-20', '09-30'])
+                         ['07-20', '07-20', ''])
 
     def test_the_yearly_report_stays_overdue(self):
         found = see(self.OPENED + agree('09-15', '12-01', 'yearly-report'), '10-10')

@@ -513,7 +513,7 @@ class Headlines(unittest.TestCase):
             for _ in range(2):
                 record.add('responded')
                 summary = record.evaluate().summary
-                self.assertRegex(summary.headline, '^Accept the response or escalate by')
+                self.assertRegex(summary.headline, '^Accept the response, or escalate to .+ by')
                 self.assertEqual(summary.steps[0].who, 'the school')
                 record.add('escalated')
 

@@ -90,7 +90,8 @@ class Processes(unittest.TestCase):
 
 class WorkPlans(unittest.TestCase):
     def count_notices(self, record, group, day=None):
-        return sum(group in notice for notice in record.evaluate(day).summary.notices)
+        """A notice that the group's reports are missing is about something else."""
+        return sum(group in notice and 'no entr' not in notice for notice in record.evaluate(day).summary.notices)
 
     def test_the_notice_lasts_until_that_group_is_on_track(self):
         record = TODAY.create('partnership')

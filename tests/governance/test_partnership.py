@@ -53,7 +53,7 @@ class PartnershipTest(unittest.TestCase):
                          [('2019-12-01', '2020-03-31', 'Due')])
 
     def test_the_model_only_suggests(self):
-        self.assertEqual(items(start())['subgroup-reports'], ('due', '2026-09-30'))
+        self.assertEqual(items(start())['subgroup-reports'], ('due', 'None'))
         self.assertEqual(items(start())['independent-scrutiny'], ('due', '2027-03-31'))
 
     def test_a_post_changes_hands_and_falls_vacant(self):

@@ -78,7 +78,10 @@ class SeeingTheChild(unittest.TestCase):
 
     def test_an_overdue_assessment_asks_for_a_visit_only_if_one_is_needed(self):
         def asks(moves):
-            return play(moves).result.summary.headline.startswith('See the child today')
+            summary = play(moves).result.summary
+            is_asked = summary.headline.startswith('See the child today')
+            self.assertEqual(any(step.act.startswith('See the child') for step in summary.shown_steps), is_asked)
+            return is_asked
 
         self.assertTrue(asks(f'{ASSESSING}; child-seen; wait 70'))
         self.assertFalse(asks(f'{ASSESSING}; wait 69; child-seen; wait 1'))

@@ -718,7 +718,7 @@ class Rows(unittest.TestCase):
         for events, shown in (([REVIEWED[0]], None), ([*REVIEWED, event('local-review-decided', 5)], None),
                               ([REVIEWED[0], event('information-requested', 4, agencies=['school'])], 'now')):
             result = make('incident', AWARE, *events).evaluate()
-            self.assertEqual(result.summary.row_names, ['now', 'then'])
+            self.assertEqual(result.summary.row_names, ['notify', 'now', 'then'])
             for row in json.loads(result.to_json())['summary']['rows']:
                 self.assertEqual({'hidden' not in row, row['text'] in str(result.summary)}, {row['name'] == shown})
 
@@ -848,7 +848,7 @@ class Deaths(unittest.TestCase):
     def test_a_death_confirmed_weeks_after_it_was_denied_is_news(self):
         record = self.confirmed_weeks_after_denial(event('notification-sent', 4))
         self.assertEqual((summary(record).urgency, summary(record).headline),
-                         ('now', 'Start the joint agency response now.'))
+                         ('now', 'Start the joint agency response now. Overdue: Rapid review.'))
         self.assertLessEqual({self.JOINT, 'later-death'}, to_do(record))
 
     def test_notifying_a_death_that_was_denied_counts_from_its_confirmation(self):

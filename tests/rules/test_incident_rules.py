@@ -428,7 +428,7 @@ class Steps(Rules):
                 ('notification-sent', f'{UNHARMED}; notification-sent; facts child-died; criteria-not-met'),
                 (OFSTED, f'{EXPECTED_DEATH} looked-after'),
                 (OFSTED + '-of-care-leaver', f'{EXPECTED_DEATH} care-leaver-under-25 age=20')):
-            self.expect(says('Do not close this record yet'), f'{history}; nothing', True)
+            self.assertIn('Do not close this record yet', ' '.join(evaluate(f'{history}; nothing').summary.notices))
             self.expect(state('review-closed'), f'{history}; nothing', 'later')
             self.assertIn(entry, [item.act for item in evaluate(f'{history}; nothing').checklist
                                   if item.state in ('due', 'overdue', 'advice')])

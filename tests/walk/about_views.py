@@ -229,7 +229,8 @@ def a_past_date_is_not_given_as_a_target(history: History) -> Faults:
 
 BAD_TEXT = {
     'placeholder': r'\(null\)|%[sd]\b|\{[a-z-]+\}|\bNone\b(?! of| is| was| has| rec|\.| \|)',
-    'raw id': r"\b(local-authority|model-[a-z-]+|s1(1|75)-[a-z]+|"
+    # A notice that offers another process has to give the value to type.
+    'raw id': r"(?<!use the kind ')\b(local-authority|model-[a-z-]+|s1(1|75)-[a-z]+|"
               r"[a-z]+(-[a-z]+)*-(sent|aware|decided|received|held|partners|made))\b",
     'repeated word': r'(?i)\b(the|a|to|of|by|is|and|today) \1\b',
     'wording': r': closed\.|All 2 |by the (Elm Academy|health|probation) on',

@@ -373,7 +373,7 @@ class Summaries(unittest.TestCase):
                     'escalated').result.summary
         self.assertEqual((risk.row_names, risk.steps[0].who), (['score', 'escalated to'], 'the probation service'))
         process = make('process', ('opened', {'process': 'remedies'})).result.summary
-        self.assertEqual(process.row_names, ['process', 'stage'])
+        self.assertEqual(process.row_names, ['stage', 'process'])
 
     def test_partners_are_not_told_to_meet_before_the_meeting_is_due(self):
         summary = make('dispute', ('raised', {'kind': 'between-partners'}), council='norfolk').result.summary
@@ -640,8 +640,8 @@ class Summaries(unittest.TestCase):
 
         opened = make('partnership', 'opened', council='salford')
         done = opened.add('duty-done', {'duty': 'subgroup-reports'})
-        (first,), (second,) = uids(opened, 20270202, ''), uids(done, 20270502, '')
-        self.assertIn(first, uids(done, 20270202, 'No longer due: '))
+        second, = uids(done, 20270502, '')
+        self.assertEqual(uids(opened, 20270202, ''), set())  # It has no date until it is first recorded.
         self.assertEqual(uids(done, 20270502, 'No longer due: '), set())
         self.assertEqual(uids(done.later(100), 20270502, ''), {second})
 

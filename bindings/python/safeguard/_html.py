@@ -50,8 +50,12 @@ def table(columns: Sequence[str], rows: Sequence[Any], limit: Optional[int] = MA
 
 
 def _describe_step(step: Mapping[str, Any]) -> str:
-    details: List[str] = [step[key] for key in ('who', 'by', 'contact') if step.get(key)]
+    details: List[str] = [step[key] for key in ('who', 'by', 'age', 'contact') if step.get(key)]
     return f'{step["do"]} ({"; ".join(details)})' if details else str(step['do'])
+
+
+def _describe_row(row: Mapping[str, Any]) -> str:
+    return paragraph(f'{row["name"].capitalize()}: {row["text"]}')
 
 
 def summary(parts: Mapping[str, Any]) -> str:
@@ -63,10 +67,11 @@ def summary(parts: Mapping[str, Any]) -> str:
     return ''.join([
         paragraph(parts['headline'], 'strong'),
         _list('ul', parts.get('safety_notices', parts.get('notices')) or []),
+        *(_describe_row(row) for row in rows if row.get('main')),
         _list('ol', map(_describe_step, shown)),
         paragraph(f'The checklist has {len(steps) - len(shown)} more.' if len(shown) < len(steps) else None),
         _list('ul', parts.get('other_notices') or []),
-        *(paragraph(f'{row["name"].capitalize()}: {row["text"]}') for row in rows),
+        *(_describe_row(row) for row in rows if not row.get('main')),
         paragraph(parts.get('family') and f'Family: {parts["family"]}'),
         paragraph(parts.get('why') and f'Why: {parts.get("reason") or parts["why"]}'),
         paragraph('These answers could change the result:' if questions else None),

@@ -17,3 +17,7 @@ gboolean safeguard_concern_finish_finding_out (SafeguardConcernFile *file);
 /* Whether @task only asks how to respond, and a lead's answers have already shown that. */
 gboolean safeguard_concern_is_settled_by_lead (const SafeguardConcernFile *file,
                                                const SafeguardCaseTask *task);
+/* The later report that opened @task again, if a lasting status first asked for it. Otherwise NULL.
+ */
+const SafeguardCaseEntry *safeguard_concern_find_revival (const SafeguardConcernFile *file,
+                                                          const SafeguardCaseTask *task);

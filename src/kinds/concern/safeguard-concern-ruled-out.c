@@ -158,6 +158,24 @@ safeguard_concern_finish_finding_out (SafeguardConcernFile *file)
   return has_finished;
 }
 
+const SafeguardCaseEntry *
+safeguard_concern_find_revival (const SafeguardConcernFile *file, const SafeguardCaseTask *task)
+{
+  if (task->ended_by != NULL || !is_needless (file, task)
+      || safeguard_concern_find_answer (file, file->danger) == NULL
+      || safeguard_concern_find_answer (file, file->any_sign) == NULL)
+    return NULL;
+  for (guint i = 0; i < file->worries->len; i++)
+    {
+      const SafeguardWorry *worry = file->worries->pdata[i];
+
+      if (worry->report.entry->position > task->entry->position && is_note_or_sign (worry)
+          && !is_only_status (file, worry))
+        return worry->report.entry;
+    }
+  return NULL;
+}
+
 /* --- a need that a lead has confirmed */
 
 gboolean

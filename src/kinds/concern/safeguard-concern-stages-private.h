@@ -7,3 +7,5 @@
 SafeguardListing *safeguard_concern_make_stages (SafeguardResult *result);
 /* Adds the same rows to the brief JSON. */
 void safeguard_concern_write_stages (SafeguardResult *result, SafeguardJson *json);
+/* Adds the summary's main answer, once work on the case is under way. */
+void safeguard_concern_add_stage_row (SafeguardPlan *plan);

@@ -2,8 +2,10 @@
 /* Says where a case is: its open stages, and when each began. */
 #include "safeguard-concern-stages-private.h"
 
+#include "safeguard-area-request-private.h"
 #include "safeguard-concern-entry-words-private.h"
 #include "safeguard-pack-fields-private.h"
+#include "safeguard-worded-item-private.h"
 
 /* Of SafeguardCasePeriod, in the order in which they began. (transfer container) */
 static GSList *
@@ -107,4 +109,123 @@ safeguard_concern_write_stages (SafeguardResult *result, SafeguardJson *json)
       safeguard_json_end_object (json);
     }
   safeguard_json_end_array (json);
+}
+
+/* --- the summary's row */
+
+static const SafeguardNode *
+get_row_rule (const SafeguardCasework *casework, const char *key)
+{
+  return safeguard_node_get (safeguard_node_get (casework->rules->defaults, "stage-row"), key);
+}
+
+/* The oldest open period of @stage, which may be NULL. */
+static const SafeguardCasePeriod *
+find_period (const SafeguardCasework *casework, const SafeguardCaseworkStage *stage)
+{
+  const GList *first = stage != NULL ? casework->periods[stage->rule.index].head : NULL;
+
+  return first != NULL ? first->data : NULL;
+}
+
+/* The period of the first stage in the packs' order that is open, or NULL. */
+static const SafeguardCasePeriod *
+find_main_period (const SafeguardCasework *casework)
+{
+  const SafeguardCaseworkStage *usual = safeguard_casework_find_stage (casework);
+
+  if (usual != NULL && usual->rule.is_local && usual->action != SAFEGUARD_ACTION_NONE)
+    return find_period (casework, usual);
+  SAFEGUARD_NODE_FOREACH (id, get_row_rule (casework, "stages"))
+    {
+      const SafeguardCasePeriod *period = find_period (
+          casework,
+          safeguard_casework_rules_find (casework->rules, SAFEGUARD_CASEWORK_STAGES, id->text));
+
+      if (period != NULL)
+        return period;
+    }
+  return NULL;
+}
+
+/* The date of the last visit of a kind that counts now, or 0. Another agency's record shows only
+ * when its own staff saw the child. */
+static SafeguardDayNumber
+find_last_visit (const SafeguardCasework *casework)
+{
+  const SafeguardNode *visits = get_row_rule (casework, "visits");
+  SafeguardDayNumber last = 0;
+
+  if (safeguard_casework_is (casework, SAFEGUARD_TERM_WAITS))
+    return 0;
+  SAFEGUARD_NODE_FOREACH (own, get_row_rule (casework, "visits-in"))
+    if (find_period (casework, safeguard_casework_rules_find (casework->rules,
+                                                              SAFEGUARD_CASEWORK_STAGES, own->key))
+        != NULL)
+      visits = own;
+  for (guint i = 0; i < casework->entries->len; i++)
+    {
+      const SafeguardCaseEntry *entry = casework->entries->pdata[i];
+
+      if (entry->rule == NULL)
+        continue;
+      if (safeguard_node_list_has (visits, entry->rule->rule.id))
+        last = MAX (last, entry->at.day);
+      else if (safeguard_node_list_has (get_row_rule (casework, "visits-since"),
+                                        entry->rule->rule.id))
+        last = 0;
+    }
+  return last;
+}
+
+/* (transfer full) */
+static char *
+fill_row (const SafeguardPlan *plan, const char *key, const char *stage, SafeguardDayNumber day)
+{
+  g_autofree char *date = safeguard_day_number_to_text (day);
+
+  return safeguard_plan_word_step (plan, "stage-row", key,
+                                   (const char *const[]){"{day}", date, "{stage}", stage, NULL});
+}
+
+static void
+append_stage (const SafeguardPlan *plan, const SafeguardCasePeriod *period, GString *text)
+{
+  const char *name = safeguard_casework_rule_get_text (period->rule, "name");
+  /* An import may not say when the stage began. */
+  const char *key = period->entry->imported_on != 0 ? "says-undated" : "says";
+  g_autofree char *sentence
+      = fill_row (plan, key, name != NULL ? name : period->rule->rule.id, period->entry->at.day);
+
+  g_string_append_printf (text, "%s%s", text->len > 0 ? " " : "", sentence);
+}
+
+void
+safeguard_concern_add_stage_row (SafeguardPlan *plan)
+{
+  const SafeguardCasework *casework = safeguard_concern_peek_file (plan->result)->casework;
+  const SafeguardCasePeriod *period = find_main_period (casework);
+
+  /* A handle has to guess the dates of its facts. */
+  if (period == NULL || safeguard_area_is_for_handle (plan->result->context.area))
+    return;
+
+  g_autoptr (GString) stages = g_string_new (NULL);
+
+  append_stage (plan, period, stages);
+  SAFEGUARD_NODE_FOREACH (id, get_row_rule (casework, "also"))
+    {
+      const SafeguardCasePeriod *other = find_period (
+          casework,
+          safeguard_casework_rules_find (casework->rules, SAFEGUARD_CASEWORK_STAGES, id->text));
+
+      if (other != NULL && other != period)
+        append_stage (plan, other, stages);
+    }
+
+  SafeguardDayNumber visit = find_last_visit (casework);
+  g_autofree char *seen = visit != 0 ? fill_row (plan, "says-visit", "", visit) : NULL;
+  g_autofree char *text = g_strjoin (" ", stages->str, seen, NULL);
+
+  safeguard_summary_add_main_row (&plan->answer, "stage", text);
 }

@@ -10,4 +10,5 @@ safeguard_sources += files(
   'safeguard-partnership-priorities.c',
   'safeguard-partnership-registers.c',
   'safeguard-partnership-team.c',
+  'safeguard-partnership-third-partner.c',
 )

@@ -80,3 +80,9 @@ SafeguardChecklistItem *safeguard_team_propose (SafeguardPlan *plan,
 /* Warns about each ending that matches nobody. */
 void safeguard_registers_check (SafeguardResult *result);
 void safeguard_registers_add_tables (SafeguardResult *result, GPtrArray *out);
+
+/* Adds a notice for each post or delegate that is recorded for all the partners but one. */
+void safeguard_third_partner_describe (SafeguardPlan *plan, SafeguardPartnership *partnership);
+/* A partnership that never took up a frequent suggestion would always seem to be behind. So that
+ * duty has no date until it is first recorded, or a date is agreed. It stays open, for lists. */
+void safeguard_duties_undate_suggestions (SafeguardPlan *plan);

@@ -623,11 +623,13 @@ propose (const SafeguardContext *context, SafeguardResult *result, SafeguardPlan
                                                                       : SAFEGUARD_ITEM_STATE_DUE,
                                                   .done = start});
   add_appointments (plan, context->at.day);
+  safeguard_third_partner_describe (plan, peek_partnership (result));
   safeguard_new_leads_propose (plan, peek_partnership (result), start);
   check_separate_posts (plan, context->at.day);
   safeguard_post_tests_propose (plan, peek_partnership (result));
   safeguard_duties_propose (plan);
   safeguard_duties_use_new_dates (plan);
+  safeguard_duties_undate_suggestions (plan);
   safeguard_pack_events_check_work_plans (plan);
 }
 

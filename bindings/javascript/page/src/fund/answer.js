@@ -63,7 +63,7 @@ export function answerOf(view) {
         otherTotals(view),
         ...notices.map(notice => notice ? paragraph(notice) : null),
         element('dl', {class: 'sg-facts govuk-body'},
-          ...summary.rows.filter(row => !SHOWN_BELOW.includes(row.name)).map(row => fact(capitalised(row.name), row.text)),
+          ...summary.rows.filter(row => !row.hidden && !SHOWN_BELOW.includes(row.name)).map(row => fact(capitalised(row.name), row.text)),
           summary.rule ? fact('Rule', summary.rule) : null),
         caveatOf(summary))));
 }

@@ -1,0 +1,190 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""A summary gives the main answer, names late work and asks nothing that was answered."""
+import json
+import unittest
+
+from safeguard import Area
+
+PARTNERS = {'local_authority': 'yes', 'health': 'yes', 'police': 'yes'}
+SAFE = {'immediate_danger': False, 'signs_of_harm': False}
+
+
+def start(kind, today, area='rutland'):
+    return Area.open(area, now=f'{today}T12:00').create(kind, 'r1')
+
+
+def read(record):
+    return json.loads(record.evaluate().to_json())['summary']
+
+
+def list_open(record):
+    return {item.id.partition('@')[0]: item for item in record.evaluate().checklist if item.state in ('due', 'overdue')}
+
+
+def get_main_row(record):
+    return next(((row['name'], row['text']) for row in read(record)['rows'] if row.get('main')), None)
+
+
+class Cases(unittest.TestCase):
+    def start(self, today, at, **facts):
+        case = start('concern', today)
+        case.add('facts', at=at, **{'record_keeper': 'social-worker', 'age': 12, **facts})
+        return case
+
+    def test_a_visit_leaves_a_late_review_overdue(self):
+        case = self.start('2026-11-20', '2026-10-05')
+        case.add('became-looked-after', at='2026-10-05', placement_type='other')
+        case.add('looked-after-child-visited', at='2026-11-12')
+        case.add('child-seen', at='2026-11-16')
+        self.assertEqual(list_open(case)['looked-after-first-review'].state, 'overdue')
+        self.assertEqual(get_main_row(case),
+                         ('stage', 'Looked after since Mon 5 Oct 2026. Last recorded visit: Thu 12 Nov 2026.'))
+
+    def test_a_child_who_moves_in_is_not_screened(self):
+        for facts in {}, {'child_protection_plan': True}:
+            before = self.start('2026-10-16', '2026-10-12', **facts)
+            before.add('transferred-in', at='2026-10-12')
+            after = self.start('2026-10-16', '2026-10-12')
+            after.add('transferred-in', at='2026-10-12')
+            after.add('facts', at='2026-10-12', age=12, **facts)
+            for case in before, after:
+                self.assertIn('transfer-in-conference', list_open(case))
+                self.assertFalse({'find-out', 'decide-response'} & set(list_open(case)))
+
+    def test_a_settled_pupil_is_not_for_today_until_there_is_a_sign(self):
+        for status in 'looked_after', 'child_protection_plan':
+            case = self.start('2026-11-16', '2026-09-08', record_keeper='safeguarding-lead', **{status: True}, **SAFE)
+            self.assertEqual(list_open(case), {})
+            self.assertFalse([item for item in case.evaluate().checklist
+                              if item.id.startswith('update-social-worker') and item.state == 'done'])
+            case.add('facts', at='2026-11-16', neglect=True)
+            self.assertIn(read(case)['urgency'], ('today', 'now'))
+            self.assertFalse([step for step in read(case)['steps'] if 'age' in step])
+
+    def test_a_status_alone_still_needs_both_answers(self):
+        case = self.start('2026-11-16', '2026-11-16', record_keeper='safeguarding-lead', child_protection_plan=True,
+                          immediate_danger=False)
+        self.assertIn('update-social-worker', list_open(case))
+
+    def test_no_time_is_printed_that_nobody_gave(self):
+        case = self.start('2026-10-13', '2026-10-12')
+        case.add('taken-into-police-protection', at='2026-10-12')
+        self.assertNotRegex(str(case.evaluate().summary), r'\d\d:\d\d')
+
+    def test_a_list_counts_lateness_in_days_and_each_row_has_its_own_words(self):
+        area = Area.open('rutland', now='2026-11-20T12:00')
+        case = area.create('concern', 'c1')
+        case.add('facts', at='2026-08-03', record_keeper='social-worker', age=9, sexual_abuse=True)
+        case.add('referral-received', at='2026-08-03')
+        self.assertIn('Overdue:', read(case)['headline'])
+        self.assertFalse([row for row in area.list_due([case]) if 'Overdue:' in row['name']])
+
+
+class Incidents(unittest.TestCase):
+    def start(self, today, at, area='rutland', **facts):
+        incident = start('incident', today, area)
+        incident.add('authority-aware', at=at)
+        incident.add('facts', at=at, in_area=True, **facts)
+        return incident
+
+    def test_an_accident_says_that_notifying_is_not_needed(self):
+        incident = self.start('2026-08-11', '2026-08-11', child_died=True, age=9, death_external_cause=True,
+                              looked_after=False, care_leaver_under_25=False, abuse_or_neglect_known_or_suspected=False)
+        self.assertEqual(get_main_row(incident),
+                         ('notify', 'The national panel need not be notified, on the facts recorded.'))
+
+    def test_a_no_allows_for_an_unknown_care_status_and_a_note_keeps_the_age(self):
+        incident = self.start('2026-09-11', '2026-08-11', child_died=True, age=9, death_external_cause=True,
+                              abuse_or_neglect_known_or_suspected=False)
+        incident.add('note', at='2026-09-10', text='Room booked')
+        self.assertIn('Ofsted', get_main_row(incident)[1])
+        self.assertIn('11 Aug', read(incident)['steps'][0]['age'])
+
+    def test_a_carried_vote_leaves_no_condition(self):
+        incident = self.start('2026-11-11', '2026-11-09', child_seriously_harmed=True)
+        incident.add('vote', at='2026-11-11', decision='notify-serious-incident', **PARTNERS)
+        step = next(step for step in read(incident)['steps'] if step['checklist_id'] == 'notification-sent')
+        self.assertEqual(step['do'], 'Notify the national panel of the serious incident.')
+
+    def test_an_import_gives_no_date_for_the_notification(self):
+        incident = start('incident', '2026-11-11')
+        incident.add('authority-aware', at='2026-11-02')
+        incident.add('imported', at='2026-11-10', stage='rapid-review')
+        self.assertNotRegex(get_main_row(incident)[1], r'\d')
+
+    def test_a_late_report_comes_before_a_suggestion(self):
+        incident = self.start('2026-10-20', '2026-04-13', 'wigan', child_seriously_harmed=True,
+                              abuse_or_neglect_known_or_suspected=True)
+        incident.add('notification-sent', at='2026-04-13')
+        for event in 'review-undertaken', 'local-review-decided', 'rapid-review-sent', 'local-review-commissioned':
+            incident.add(event, at='2026-04-29')
+        for event in 'review-written', 'local-review-signed-off':
+            incident.add(event, at='2026-10-02')
+        incident.add('publication-planned', at='2026-10-02', date='2026-10-26')
+        first = read(incident)['steps'][0]
+        self.assertEqual(first['checklist_id'], 'report-sent-before-publication')
+        self.assertEqual('overdue' in first['by'], list_open(incident)[first['checklist_id']].state == 'overdue')
+
+
+class Disputes(unittest.TestCase):
+    def test_a_late_reply_names_the_next_stage(self):
+        dispute = start('dispute', '2026-10-12')
+        dispute.add('raised', at='2026-10-05', by='school', parties=['school', 'local-authority'],
+                    kind='between-practitioners')
+        dispute.add('responded', at='2026-10-12', by='local-authority')
+        self.assertIn('escalate to the line managers', read(dispute)['headline'])
+        self.assertEqual(read(dispute)['steps'][0]['by'], 'as soon as you can')
+
+    def test_a_referral_has_no_date_from_an_earlier_stage(self):
+        dispute = start('dispute', '2026-10-30')
+        dispute.add('raised', at='2026-09-01', by='health', parties=['police', 'health'], kind='between-partners')
+        dispute.add('escalated', at='2026-09-14', by='health', to='model-lead-partners')
+        dispute.add('escalated', at='2026-10-30', by='health')
+        self.assertIsNone(read(dispute)['steps'][0]['due'])
+
+    def test_a_request_for_a_conference_is_a_route(self):
+        dispute = start('dispute', '2026-10-12')
+        dispute.add('raised', at='2026-10-12', by='school', parties=['school', 'local-authority'],
+                    kind='conference-request')
+        self.assertIn('request-conference', [step.checklist_id for step in dispute.evaluate().summary.shown_steps])
+
+
+class Business(unittest.TestCase):
+    def test_a_fund_shows_gifts_in_kind_and_exact_shares(self):
+        fund = start('fund', '2026-09-30')
+        for partner, pounds in ('local-authority', 78000), ('health', 19500), ('police', 2500):
+            fund.add('received', at='2026-04-20', from_=partner, pounds=pounds)
+        fund.add('in-kind', at='2026-04-20', from_='health', pounds=12750)
+        summary = read(fund)
+        rows = {row['name']: row['text'] for row in summary['rows']}
+        self.assertRegex(rows['in'], r'\(78%\).*\(19\.5%\).*\(2\.5%\)')
+        self.assertIn('£12,750', rows['in kind'])
+        self.assertIn('£100,000 left', summary['headline'])
+
+    def test_a_missed_quarter_is_reported_after_the_next(self):
+        record = start('partnership', '2024-03-20', 'salford')
+        record.add('opened', at='2023-04-01')
+        for day in '2023-06-14', '2023-11-08', '2024-02-21':
+            record.add('duty-done', at=day, duty='executive-meeting')
+        self.assertEqual(sum('30 Sep 2023' in notice for notice in read(record)['other_notices']), 1)
+
+    def test_the_third_delegate_is_named_until_there_is_one(self):
+        for event, post in ('appointed', '{}-delegate'), ('delegated', '{}-lead'):
+            record = start('partnership', '2026-11-02')
+            record.add('opened', at='2026-10-01')
+            counts = []
+            for partner in 'council', 'health', 'police':
+                record.add(event, at='2026-10-01', post=post.format(partner), person=f'{partner} officer')
+                counts.append(sum('Record who that is' in notice for notice in read(record)['other_notices']))
+            self.assertEqual(counts, [0, 1, 0])
+
+    def test_a_frequent_suggestion_is_open_but_undated(self):
+        record = start('partnership', '2027-02-01')
+        record.add('opened', at='2026-10-01')
+        undated = [item for item in list_open(record).values() if item.act == 'duty-done' and not item.due]
+        self.assertEqual(len(undated), 1)
+        self.assertTrue(read(record)['steps'][0]['deadline'])
+
+
+if __name__ == '__main__':
+    unittest.main()
