@@ -135,8 +135,9 @@ class BuiltInEvents(unittest.TestCase):
         self.assertEqual(states[step], 'done')
 
     def test_a_process_counts_only_the_entries_that_it_used(self):
-        record = make(AREA, 'process', cost=5)
-        record.add('training-held', cost=7)
+        stored = json.loads(make(AREA, 'process', cost=5).to_json())
+        stored['events'].append({**stored['events'][-1], 'id': 'again', 'cost': 7, 'attended': 4})
+        record = AREA.load(stored)
         self.assertEqual(column(record, 'process-training-held', 'cost'), [500])
         self.assertEqual(column(record, 'training-held', 'attended'), [9])
 

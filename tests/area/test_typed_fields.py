@@ -194,6 +194,45 @@ governance:""")
             course.add('training-held', attended=20)
         self.assertEqual(len(rows(course, 'training-held')), 1)
 
+    def test_a_course_has_one_session(self):
+        course = process('training')
+        first = course.add('training-held', at='2026-05-10', attended=18)
+        for fields in {'at': '2026-05-11', 'attended': 18}, {'at': '2026-05-10', 'attended': 25}, {'at': '2026-05-09'}:
+            with self.assertRaises(safeguard.Error) as caught:
+                course.add('training-held', reason='The baby is not breathing', **fields)
+            self.assertEqual(caught.exception.code, 'contradiction')
+            self.assertIn('start another record', caught.exception.remedy)
+            self.assertIsNotNone(caught.exception.danger)
+        for agency in 'Police', 'Health':
+            course.add('agency-attended', agency=agency, attended=9)
+        course.correct(first, 'Wrong date', at='2026-05-12', attended=19)
+        course.retract(first, 'It was postponed')
+        course.add('training-held', at='2026-06-10', attended=25)
+        self.assertEqual([row['attended'] for row in rows(course, 'training-held')], [25])
+
+    def test_a_second_session_on_one_day_is_rejected_unless_it_is_imported(self):
+        sessions = [{'type': 'training-held', 'at': f'2026-05-10T{hour}:00', 'attended': 18} for hour in ('09', '14')]
+        course = process('training')
+        course.add('training-held', at=sessions[0]['at'], attended=18)
+        with self.assertRaises(safeguard.Error):
+            course.add('training-held', at=sessions[1]['at'], attended=18)
+        opened = {'type': 'opened', 'at': '2026-05-02', 'process': 'training'}
+        self.assertEqual(course.area.import_record('process', [opened, *sessions]).revision, 3)
+
+    def test_the_year_questions_a_stored_second_session(self):
+        area = safeguard.Area.open('leeds', now='2027-04-30T12:00')
+        held = {'type': 'training-held', 'at': '2026-05-10', 'attended': 18}
+        for second, n_faults in (held, 0), ({**held, 'at': '2026-06-10', 'attended': 25}, 1):
+            events = [{'type': 'opened', 'at': '2026-05-02', 'process': 'training'}, held, {**second, 'id': 'again'}]
+            course = area.load({'safeguard-record': 1, 'kind': 'process', 'id': 't-1', 'area': 'leeds',
+                                'events': events})
+            self.assertEqual([one['kind'] for one in area.year([course]).answer['remarks']], ['fault'] * n_faults)
+            report = area.report([course], year='2026-27').answer
+            self.assertEqual(sum('retract entry again' in notice for notice in report['notices']), n_faults)
+            course.correct('again', 'Wrong figure', attended=26)
+            course.retract('again', 'It has its own record')
+            self.assertEqual(area.year([course]).answer['remarks'], [])
+
     def test_an_agreed_date_lasts_until_the_step_is_next_done(self):
         record = process()
         record.add('stall-held', **STALL)

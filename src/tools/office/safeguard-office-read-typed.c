@@ -7,6 +7,7 @@
 #include "safeguard-area-record-private.h"
 #include "safeguard-office-stored-private.h"
 #include "safeguard-proceeding-private.h"
+#include "safeguard-process-courses-private.h"
 #include "safeguard-string-chunk-printf-private.h"
 #include "safeguard-typed-entries-private.h"
 
@@ -274,6 +275,33 @@ add_figures (const Reader *self, const Values *values)
 
 /* --- each record */
 
+/* A new entry for a second session is rejected, but a stored record may have one. */
+static void
+report_other_session (const Reader *self,
+                      SafeguardResult *result,
+                      const SafeguardTypedEntries *entries)
+{
+  SafeguardEvent *other
+      = entries->events->len == 1
+            ? safeguard_course_find_other_session (result->context.history, entries->type,
+                                                   entries->events->pdata[0])
+            : NULL;
+
+  if (other == NULL)
+    return;
+
+  g_autofree char *date = safeguard_day_number_to_text (safeguard_event_peek_moment (other)->day);
+  const SafeguardYearRemark remark
+      = {self->stored->at, SAFEGUARD_YEAR_REMARK_FAULT,
+         safeguard_texts_print (self->records->texts,
+                                "the course has a second session on %s, whose learners are not "
+                                "counted. Was it held again? If so, "
+                                "start another record for it. Then retract entry %s",
+                                date, safeguard_event_get_id (other))};
+
+  g_array_append_val (self->records->remarks, remark);
+}
+
 /* A process is one course. In any other record, each event is separate. */
 static void
 add_result (const Reader *self, SafeguardResult *result)
@@ -296,6 +324,8 @@ add_result (const Reader *self, SafeguardResult *result)
         else
           add_course (self, &values, learners);
       }
+  for (guint i = 0; is_process && (entries = safeguard_typed_entries_get (result, i)) != NULL; i++)
+    report_other_session (self, result, entries);
   if (is_process)
     add_course (self, &whole, learners);
 }

@@ -18,7 +18,9 @@ PAIRS = [*pairs_concern.PAIRS, *pairs_incident.PAIRS, *pairs_other.PAIRS]
 AREAS = 'rutland', 'stockport', 'salford', 'cheshire-west-and-chester'
 
 # These entries are rejected, so they end nothing. One must name its action, and the others an agency that was asked.
-REJECTED = {*(f'incident, actions: completion that names nothing, {order}' for order in EVERY_ORDER),
+# A course has only one session.
+REJECTED = {'process, two starts in one record of training: the next step, in turn',
+            *(f'incident, actions: completion that names nothing, {order}' for order in EVERY_ORDER),
             *(f'audit, {one.name}' for one in pairs_other.list_typed_names() if one.kind == 'audit')}
 
 
