@@ -130,6 +130,21 @@ count_others (SafeguardOffice *self, const GArray *others)
         1);
 }
 
+/* A fund or meeting whose figures are withheld is still evaluated, because it may report danger. */
+static GArray *
+choose_list (const Reader *self, const char *kind)
+{
+  const SafeguardYearRecords *records = self->office->records;
+
+  if (g_str_equal (kind, "fund") && !safeguard_year_records_withholds (records, "fund", NULL))
+    return self->funds;
+  if (g_str_equal (kind, "meeting")
+      && !safeguard_year_records_withholds (records, "meetings", NULL))
+    return self->meetings;
+
+  return self->others;
+}
+
 static void
 read_record (Reader *self, const char *file, SafeguardAreaRecord *record)
 {
@@ -147,10 +162,7 @@ read_record (Reader *self, const char *file, SafeguardAreaRecord *record)
   if (!g_str_equal (kind, "incident") && !g_str_equal (kind, "dispute"))
     {
       g_ptr_array_add (office->records->stored, g_object_ref (record));
-      g_array_append_vals (g_str_equal (kind, "fund")      ? self->funds
-                           : g_str_equal (kind, "meeting") ? self->meetings
-                                                           : self->others,
-                           &(SafeguardLoadedRecord){file, record}, 1);
+      g_array_append_vals (choose_list (self, kind), &(SafeguardLoadedRecord){file, record}, 1);
       return;
     }
   if (g_str_equal (kind, "incident"))

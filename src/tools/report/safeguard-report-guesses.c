@@ -89,6 +89,21 @@ safeguard_report_note_error (SafeguardYearlyReport *self, const SafeguardYearRem
             self, "Figures in doubt are left out until you correct %s: %s.", place, error->says));
 }
 
+/* A stored record's error is in each of its columns, and is noted once. */
+static void
+note_errors (SafeguardYearlyReport *self, const SafeguardYearRecords *records)
+{
+  const char *last_record = NULL;
+
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearColumn, column, records->columns)
+    {
+      if (column->error.says == NULL || column->at.file == last_record)
+        continue;
+      safeguard_report_note_error (self, &column->error);
+      last_record = column->error.at.row == 0 ? column->at.file : NULL;
+    }
+}
+
 static void
 mark_sections (SafeguardYearlyReport *self, const SafeguardYearRecords *records)
 {
@@ -181,8 +196,6 @@ safeguard_report_add_guesses (SafeguardYearlyReport *self)
               n, n == 1 ? "question" : "questions", n == 1 ? "It is" : "The first is", place,
               first->asks));
     }
-  SAFEGUARD_ARRAY_FOREACH (SafeguardYearColumn, column, records->columns)
-    if (column->error.says != NULL)
-      safeguard_report_note_error (self, &column->error);
+  note_errors (self, records);
   note_unasked (self, records);
 }
