@@ -6,7 +6,8 @@ import tempfile
 import unittest
 
 import safeguard
-from feeding import (CLOSED, OK, PLAN, Feed, abuse, accepted, area, child, day, first_load, pupil, rows, typed, work)
+from feeding import (CLOSED, OK, PLAN, TOLD, Feed, abuse, accepted, area, child, day, first_load, pupil, rows, typed,
+                     work)
 
 DISCUSSION = 'strategy-discussion'
 AUDIT = 'history-ended-protection'
@@ -101,6 +102,13 @@ class Closures(unittest.TestCase):
                 old = Feed(CLOSED, danger, ago=5, live=5).send(CLOSED, f'{danger} {change}', ago=3)
                 self.assertEqual([old.danger, old.send(CLOSED, danger).danger], [False, False])
         self.assertTrue(Feed(CLOSED, '280 facts neglect', ago=5, live=5).send(CLOSED, danger).danger)
+
+    def test_a_disclosure_that_is_added_to_an_old_note_is_a_new_arrival(self):
+        note = f'280 note text={TOLD}'
+        as_new_row = Feed(CLOSED, ago=5, live=5).send(CLOSED, note).work
+        self.assertIn('check-note', as_new_row)
+        self.assertEqual(Feed(CLOSED, '280 note text=Routine', ago=5, live=5).send(CLOSED, note).work, as_new_row)
+        self.assertEqual(Feed(CLOSED, note, ago=5, live=5).send(CLOSED, f'{note} x-team=b').work, set())
 
     def test_live_from_cannot_move_later(self):
         feed = Feed(abuse(200), '190 case-closed', live=195)
