@@ -7,14 +7,17 @@
 
 #include "safeguard-duty-list-private.h"
 #include "safeguard-question-private.h"
+#include "safeguard-harm-duties-private.h"
 #include "safeguard-table-used-private.h"
 
 static gboolean
 suspects_harm (SafeguardLevelRuling *self)
 {
-  return safeguard_level_ruling_has_duty (self, SAFEGUARD_DUTY_ENQUIRIES)
-         || safeguard_level_ruling_has_duty (self, SAFEGUARD_DUTY_SUSPECTED_HARM)
-         || safeguard_level_ruling_has_duty (self, SAFEGUARD_DUTY_POSSIBLE_HARM);
+  for (const char *const *id = safeguard_harm_duties; *id != NULL; id++)
+    if (safeguard_level_ruling_has_duty (self, *id))
+      return TRUE;
+
+  return FALSE;
 }
 
 /* The index in `in_law` of the policy's @fact, or SAFEGUARD_NO_FACT. */

@@ -17,6 +17,7 @@ typedef struct
   gboolean needs_enquiry; /* a previous council's rules called for one */
   gboolean nothing_fits;
   gboolean is_unclear;  /* part of it was not understood */
+  gboolean had_danger;  /* it reported immediate danger, which has ended */
   gboolean is_referred; /* the advice is for children's social care */
 } SafeguardReportDetails;
 

@@ -91,6 +91,13 @@ class Reports(HistoryTest):
         self.expect('call-999', TEEN, f'{again} reporter=parent')
         self.expect('open -call-999', TEEN, f'{again} reporter=teacher')
 
+    def test_a_further_sign_keeps_the_warning_that_danger_leaves(self):
+        for sign, family in (('', 'not-first'), ('neglect', 'not-first'), ('person-posing-a-risk', 'not-first'),
+                             ('self-harm', 'yes'), ('suicidal', 'yes'), ('domestic-abuse', 'victim-only')):
+            for keeper in SCHOOL, TEEN:
+                self.expect(f'-danger {family}', f'{keeper} immediate-danger {sign}; wait 1; immediate-danger-ended')
+        self.expect('yes', f'{SCHOOL} neglect')
+
     def test_a_parent_cannot_end_danger_that_a_teacher_entered(self):
         self.expect('danger', 'facts age=9; immediate-danger by=teacher; immediate-danger-ended by=parent')
 

@@ -190,6 +190,7 @@ make_key (const SafeguardConcernFile *file,
                           (gsize)worry->is_reviewed,
                           (gsize)worry->is_pooled,
                           (gsize)worry->has_implied_sign,
+                          (gsize)worry->details.had_danger,
                           (gsize)worry->keeps_implied_sign};
   GString *key = g_string_new_len ((const char *)values, sizeof values);
 
