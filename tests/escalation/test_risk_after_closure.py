@@ -36,13 +36,29 @@ class Closure(unittest.TestCase):
             result = evaluate(*steps)
             self.assertEqual((result.status, find(result).state, find(result).urgency), ('open', 'due', 'next'), steps)
 
-    def test_worrying_words_alone_leave_a_routine_task(self):
+    def test_only_the_closure_and_its_age_decide_how_urgent_a_doubt_is(self):
+        unsure, words = {'risk_not_known': True}, {'challenge': 'He told his teacher that dad hit him with a belt.'}
+        for first, further in (unsure, {}), (unsure, words), (words, {}), (words, words):
+            for closure, fields, urgency in (('withdrawn', {}, 'today'), ('resolved', {'decision': 'upheld'}, 'today'),
+                                             ('resolved', {'decision': 'changed'}, 'next')):
+                record = safeguard.Area.open('leeds', now='2026-03-20T12:00').create('dispute')
+                record.add('raised', by='school', parties=['school', 'local-authority'], **first)
+                record.add('escalated', **further)
+                record.add(closure, **fields)
+                for day, expected in ('2026-03-20', urgency), ('2026-06-20', urgency), ('2026-06-21', 'next'):
+                    with self.subTest(first=first, further=further, closure=closure, fields=fields, day=day):
+                        result = safeguard.Area.open('leeds', now=f'{day}T12:00').load(record.to_json()).evaluate()
+                        self.assertEqual([(item.id, item.urgency) for item in result.checklist if item.state == 'due'],
+                                         [('risk-not-known', expected)])
+
+    def test_reopening_an_old_dispute_asks_today(self):
         record = safeguard.Area.open('leeds', now='2026-03-20T12:00').create('dispute')
-        record.add('raised', by='school', parties=['school', 'local-authority'],
-                   challenge='He told his teacher that dad hit him with a belt.')
-        record.add('resolved', decision='upheld')
-        self.assertEqual([(item.id, item.urgency) for item in record.evaluate().checklist if item.state == 'due'],
-                         [('risk-not-known', 'next')])
+        record.add('raised', by='school', parties=['school', 'local-authority'], risk_not_known=True)
+        record.add('withdrawn')
+        record = safeguard.Area.open('leeds', now='2026-08-03T12:00').load(record.to_json())
+        record.add('reopened')
+        task, = [item for item in record.evaluate().checklist if item.id == 'risk-not-known']
+        self.assertEqual((task.state, task.urgency), ('due', 'today'))
 
     def test_the_answer_stays_as_done(self):
         for closure in 'withdrawn', 'resolved':
