@@ -107,6 +107,22 @@ class Endings(unittest.TestCase):
         self.assertFalse(is_checked(KEEPER, closed, say('case-closed', RAPE)))
         self.assertTrue(is_checked(KEEPER, closed, 'wait 400; referral-received', say('no-further-action', RAPE)))
 
+    def test_any_stage_after_a_closure_starts_an_episode(self):
+        closed = f'facts sexual-abuse id=r; referral-received; case-closed covers=r {APPROVED}; tick; wait 400'
+        for start in 'early-help-began', 'assessment-started', 'child-in-need-plan-began':
+            for ending in 'case-closed', 'no-further-action':
+                with self.subTest(start=start, ending=ending):
+                    self.assertTrue(is_checked(KEEPER, closed, start, say(ending, RAPE)))
+
+    def test_a_report_in_the_new_episode_explains_it(self):
+        closed = 'referral-received; case-closed; wait 400'
+        self.assertFalse(is_checked(KEEPER, closed, 'facts neglect; early-help-began', say('case-closed', NEGLECT)))
+
+    def test_a_refused_contact_does_not_split_a_plan_from_its_next_stage(self):
+        contact = 'wait 1; contact-received; no-further-action'
+        self.assertFalse(is_checked(PLAN, contact, 'child-in-need-plan-ended; early-help-began',
+                                    say('case-closed', NEGLECT)))
+
     def test_contacts_during_a_plan_start_no_episode(self):
         contact = 'wait 1; contact-received; no-further-action'
         self.assertFalse(is_checked(PLAN, contact, contact, say('child-in-need-plan-ended', NEGLECT)))
