@@ -231,6 +231,18 @@ class WrongPupil(unittest.TestCase):
                     record.correct('e2', 'Typo', text=self.WORDS.replace('upset', 'very upset'))
                     self.assertEqual(tasks(record), before)
 
+    def test_one_word_can_need_a_new_check(self):
+        self.WORDS += ' Tim, 12, told her mother.'
+        for old, new, is_checked_again in (
+                ('uncle', 'uncle & dad', True), ('uncle', 'uncle, dad', True), ('mother.', 'mother. Again.', True),
+                ('was upset', 'was not upset', True), ('was upset', 'was', True), ('mother', 'brother', True),
+                ('mother', 'mothers', True), ('Tim', 'Tom', True), ('12', '112', True), ('upset', 'upst', False),
+                ('upset', 'upest', False), ('upset', 'upsit', False), ('mother', 'motther', False)):
+            with self.subTest(new):
+                record = self.confirm(child_told='confirmed')
+                record.correct('e2', 'Typo', text=self.WORDS.replace(old, new))
+                self.assertEqual('note-reviewed' in tasks(record), is_checked_again)
+
     def test_new_harm_or_a_rejected_fact_is_checked_again(self):
         for answer_, words in (('confirmed', ' Her dad punched her.'), ('confirmed', ' Her dad does it too.'),
                                ('rejected', ' Crying.')):

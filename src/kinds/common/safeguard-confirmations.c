@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-confirmations-private.h"
 
+#include <string.h>
+
 #include "safeguard-case-facts-private.h"
 #include "safeguard-history-index-private.h"
 #include "safeguard-history-steal-private.h"
-#include "safeguard-nearest-private.h"
 #include "safeguard-next-step-private.h"
 #include "safeguard-note-review-private.h"
 #include "safeguard-plain-notes-private.h"
@@ -160,26 +161,53 @@ means_the_same (const SafeguardNode *one, const SafeguardNode *other)
   return a == b;
 }
 
-/* Whether two texts differ only in their spelling, and by one added or removed word. The reader can
- * miss what a longer change adds, such as another abuser. */
+/* Whether two different words differ by two swapped letters, or by one letter inside the word. A
+ * looser match could change who is meant: "mother" and "brother", "uncle" and "uncles", or "Tim"
+ * and "Tom". */
+static gboolean
+is_typo (const char *one, const char *other)
+{
+  static constexpr gsize MIN_LENGTH_FOR_WRONG_LETTER = 5;
+  const char *longer = strlen (one) < strlen (other) ? other : one;
+  const char *shorter = longer == one ? other : one;
+  gsize n_same = 0;
+
+  while (shorter[n_same] != '\0' && shorter[n_same] == longer[n_same])
+    n_same++;
+
+  const char *a = shorter + n_same, *b = longer + n_same;
+
+  if (n_same == 0 || !g_ascii_isalpha (a[0]) || !g_ascii_isalpha (b[0]) || b[1] == '\0')
+    return FALSE;
+
+  return g_str_equal (a, b + 1) || (a[0] == b[1] && a[1] == b[0] && g_str_equal (a + 2, b + 2))
+         || (strlen (shorter) >= MIN_LENGTH_FOR_WRONG_LETTER && g_str_equal (a + 1, b + 1));
+}
+
+/* Whether two texts differ only in their spelling, and in words that add no fact. The reader can
+ * miss what any other word adds, such as another abuser. */
 static gboolean
 is_small_edit (const char *one, const char *other)
 {
+  static const char *const fillers[] = {"the", "very", NULL};
+
   if (one == NULL || other == NULL)
     return FALSE;
 
   g_auto (GStrv) old = g_str_tokenize_and_fold (one, NULL, NULL);
   g_auto (GStrv) new = g_str_tokenize_and_fold (other, NULL, NULL);
-  guint n_old = g_strv_length (old), n_new = g_strv_length (new);
-  char **shorter = n_old < n_new ? old : new, **longer = n_old < n_new ? new : old;
-  guint n_extra = MAX (n_old, n_new) - MIN (n_old, n_new);
 
-  if (n_extra > 1)
-    return FALSE;
-  for (; *shorter != NULL; longer++)
-    if (g_str_equal (*shorter, *longer) || safeguard_nearly_spelt (*shorter, *longer))
-      shorter++;
-    else if (n_extra-- == 0)
+  for (char **a = old, **b = new; *a != NULL || *b != NULL;)
+    if (*a != NULL && *b != NULL && (g_str_equal (*a, *b) || is_typo (*a, *b)))
+      {
+        a++;
+        b++;
+      }
+    else if (*a != NULL && g_strv_contains (fillers, *a))
+      a++;
+    else if (*b != NULL && g_strv_contains (fillers, *b))
+      b++;
+    else
       return FALSE;
 
   return TRUE;
