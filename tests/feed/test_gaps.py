@@ -225,6 +225,22 @@ class Figures(unittest.TestCase):
         self.assertEqual(counts[0], counts[1] + 1)
 
 
+class PlanVisit(unittest.TestCase):
+    def read(self, *more):
+        record = Feed(child(97), '97 child-protection-plan-began ; 90 core-group-held ; 60 child-seen alone', *more,
+                      live=100).record
+        return ([str(item.due) for item in list_open(record) if item.id.startswith('plan-visit')],
+                re.findall(r'Last recorded visit[^.]*', str(record.evaluate().summary)))
+
+    def test_a_schools_sighting_is_not_the_plans_visit(self):
+        unseen, seen = self.read(), self.read('1 child-seen')
+        self.assertEqual([unseen[0], seen[0]], [['2026-10-23'], ['2026-12-23']])
+        self.assertNotEqual(unseen[1], seen[1])
+        for by, expected in (('teacher', unseen), ('Teacher', unseen), ('School', unseen), ('social-worker', seen),
+                             ('u1042', seen)):
+            self.assertEqual(self.read(f'1 child-seen by={by}'), expected, by)
+
+
 class Size(unittest.TestCase):
     def test_a_thousand_rejected_rows_each_get_a_task(self):
         visits = rows(*(f'{number // 3} child-seen id=v{number}' for number in range(1000)))

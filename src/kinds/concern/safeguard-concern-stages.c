@@ -148,6 +148,27 @@ find_main_period (const SafeguardCasework *casework)
   return NULL;
 }
 
+/* Whether @entry is by someone whose sighting is not a visit in a stage that is open. */
+static gboolean
+is_only_sighting (const SafeguardCasework *casework, const SafeguardCaseEntry *entry)
+{
+  const char *by = entry->event != NULL ? safeguard_event_get_by (entry->event) : NULL;
+
+  if (by == NULL)
+    return FALSE;
+
+  g_autofree char *role = safeguard_name_to_id (by);
+
+  SAFEGUARD_NODE_FOREACH (roles, get_row_rule (casework, "no-visits-by"))
+    if (safeguard_node_list_has (roles, role)
+        && find_period (casework, safeguard_casework_rules_find (
+                                      casework->rules, SAFEGUARD_CASEWORK_STAGES, roles->key))
+               != NULL)
+      return TRUE;
+
+  return FALSE;
+}
+
 /* The date of the last visit of a kind that counts now, or 0. Another agency's record shows only
  * when its own staff saw the child. */
 static SafeguardDayNumber
@@ -169,7 +190,8 @@ find_last_visit (const SafeguardCasework *casework)
 
       if (entry->rule == NULL)
         continue;
-      if (safeguard_node_list_has (visits, entry->rule->rule.id))
+      if (safeguard_node_list_has (visits, entry->rule->rule.id)
+          && !is_only_sighting (casework, entry))
         last = MAX (last, entry->at.day);
       else if (safeguard_node_list_has (get_row_rule (casework, "visits-since"),
                                         entry->rule->rule.id))
