@@ -366,6 +366,7 @@ typedef struct
   Sum page;                         /* since the last opening balance, or the start of the table */
   GHashTable *ends;                 /* the balances with which earlier pages ended, without signs */
   const SafeguardMoneyRow *opening; /* the last that was brought forward, or NULL */
+  guint opening_at;                 /* its index */
   const SafeguardMoneyRow *previous; /* or NULL */
   gboolean has_payments;
   SafeguardDayNumber last_day; /* of a payment */
@@ -442,9 +443,31 @@ judge_closing (Book *self, SafeguardMoneyRow *row, const SafeguardMoneyRow *next
     end_page (self, get_net (row));
 }
 
-static void
-judge_opening (Book *self, SafeguardMoneyRow *row)
+/* Whether the opening balances at @first and @later are running balances of separate tables, which
+ * are not two copies of one book. A copy has the same rows, as far as the shorter table goes. */
+static gboolean
+may_be_two_accounts (SafeguardMoneyRow *const *rows, guint n_rows, guint first, guint later)
 {
+  guint end = first + 1, n = 0;
+
+  if (!rows[first]->is_running_balance || !rows[later]->is_running_balance)
+    return FALSE;
+  while (end <= later && !rows[end]->starts_table)
+    end++;
+  if (end > later)
+    return FALSE;
+  for (guint i = first + 1, k = later + 1; i < end && k < n_rows && !rows[k]->starts_table;
+       i++, k++, n++)
+    if (rows[i]->day != rows[k]->day || rows[i]->in != rows[k]->in || rows[i]->out != rows[k]->out)
+      return TRUE;
+
+  return n == 0;
+}
+
+static void
+judge_opening (Book *self, SafeguardMoneyRow *const *rows, guint n_rows, guint at)
+{
+  SafeguardMoneyRow *row = rows[at];
   const SafeguardMoneyRow *first = self->opening;
   double size = ABS (get_net (row));
   gboolean is_new_year = is_later_year (row->day, self->last_day);
@@ -463,7 +486,10 @@ judge_opening (Book *self, SafeguardMoneyRow *row)
   /* A running balance includes the earlier rows, and its book may give the same balance again. */
   if (first != NULL && !is_new_year && (row->is_running_balance || first->is_running_balance))
     {
-      row->is_equal |= ABS (get_net (row) - get_net (first)) < 1;
+      /* Two accounts can open with the same amount. */
+      if (ABS (get_net (row) - get_net (first)) < 1)
+        row->is_equal = (row->is_equal && row->day != first->day)
+                        || !may_be_two_accounts (rows, n_rows, self->opening_at, at);
       row->role = SAFEGUARD_ROW_REPEATED;
       row->is_in_doubt = !row->is_equal;
     }
@@ -503,11 +529,14 @@ safeguard_money_rows_find_balances (SafeguardMoneyRow *const *rows, guint n_rows
           self.page = (Sum){0};
         }
       if (row->label == SAFEGUARD_LABEL_OPENING)
-        judge_opening (&self, row);
+        judge_opening (&self, rows, n_rows, i);
       else if (safeguard_money_label_is_balance (row->label))
         judge_closing (&self, row, i + 1 < n_rows ? rows[i + 1] : NULL);
       if (row->role == SAFEGUARD_ROW_OPENING)
-        self.opening = row;
+        {
+          self.opening = row;
+          self.opening_at = i;
+        }
       if (row->role == SAFEGUARD_ROW_REPEATED)
         self.page = (Sum){0};
       if (row->role == SAFEGUARD_ROW_PAYMENT)

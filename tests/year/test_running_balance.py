@@ -78,6 +78,20 @@ class RunningBalance(unittest.TestCase):
         for cell in '500.00 OD', '-500.00':
             self.assertEqual(read([HEAD, OPENING.replace('38420.00', cell), *APRIL]), ((0, 20000, 12000), 1), cell)
 
+    def test_a_sign_that_the_next_balance_contradicts_gets_a_question(self):
+        self.assertEqual(read([HEAD, '01/04/2026,Balance b/f,,,500.00', APRIL[0].replace('58420', '19500'),
+                               APRIL[1].replace('46420', '7500')]), ((0, 20000, 12000), 1))
+
+    def test_a_second_account_with_the_same_balance_gets_a_question(self):
+        first, second = [HEAD, OPENING, *APRIL], [HEAD, OPENING, '12/04/2026,Training,,2000.00,36420.00']
+        self.assertEqual(read(first, second), (RIGHT, 1))
+        unused = [HEAD, '01/04/2026,Reserve account balance b/f,,,38420.00']
+        self.assertEqual(read(unused, first), ((38420, 20000, 12000), 1))
+
+    def test_a_month_with_no_payments_is_not_a_second_account(self):
+        may = [line.replace('46420', '38420').replace('44420', '36420') for line in MAY]
+        self.assertEqual(read([HEAD, OPENING], [HEAD, *may]), ((38420, 0, 2000), 0))
+
     def test_other_rows_with_only_a_balance_are_not_money(self):
         found, _ = read([HEAD, OPENING, *APRIL, '30/04/2026,Conference brought forward to May,,,46420.00', MAY[1]])
         self.assertEqual(found, RIGHT)

@@ -133,8 +133,9 @@ read_opening (const CashBook *self, guint at)
         return (Opening){sign * pence};
       if (first.pence != 0 || first.unclear != NULL)
         continue;
-      /* A minus sign could be a deficit, or a credit in a council's accounts. */
-      if (is_read ? pence < 0
+      /* A minus sign could be a deficit, or a credit in a council's accounts. An overdraft that is
+       * shown only in red has no sign, so the next balance fits the opposite amount. */
+      if (is_read ? pence < 0 || find_sign (self, at, column, -pence) != 0
                   : safeguard_office_hides_amount (self->office, self->table->sheet, row,
                                                    column->index, TRUE))
         first.unclear = safeguard_office_cell (row, column->index);
