@@ -104,6 +104,10 @@ void safeguard_sync_row_free (gpointer row);
 /* --- safeguard-sync-checks.c */
 
 void safeguard_sync_read_rows (SafeguardSync *self);
+/* Rejects a new row whose time could be a range or an offset, such as 22:00-02:00. */
+gboolean safeguard_sync_check_new_time (SafeguardAreaRecord *record,
+                                        const SafeguardNode *row,
+                                        GError **error);
 /* Makes @event, which may be NULL, count for @row with no checks, and gives the row its place.
  * @mark has the source's `recorded` and `sequence`. */
 void safeguard_sync_row_set_event (SafeguardSyncRow *row,

@@ -56,6 +56,9 @@ SafeguardTable *safeguard_area_record_sync_node (SafeguardAreaRecord *self,
                                                  SafeguardSyncReport *report,
                                                  GError **error);
 
+/* Whether @text is only a mark of a missing value, such as "None" or R's "NA". */
+gboolean safeguard_feed_is_missing_mark (const char *text);
+
 /* Adds @events to a new record, as safeguard_area_import_record() does. An error does not report
  * danger. */
 gboolean

@@ -7,6 +7,7 @@
 #include "safeguard-area-transfer-private.h"
 #include "safeguard-encoding-private.h"
 #include "safeguard-error-danger-private.h"
+#include "safeguard-event-error-private.h"
 #include "safeguard-feed-internal.h"
 
 /* How often the date goes forwards and backwards from one event to the next. */
@@ -85,10 +86,26 @@ has_right_work (SafeguardAreaRecord *record, const SafeguardNode *events, gboole
                   || safeguard_sync_loses (&sync, listed, fed, SAFEGUARD_WORK_ANY)));
 }
 
+static gboolean
+check_times (SafeguardAreaRecord *record, const SafeguardNode *events, GError **error)
+{
+  guint index = 0;
+
+  SAFEGUARD_NODE_FOREACH (event, events)
+    {
+      if (!safeguard_sync_check_new_time (record, event, error))
+        return safeguard_error_place_event (error, index);
+      index++;
+    }
+
+  return TRUE;
+}
+
 gboolean
 safeguard_feed_import (SafeguardAreaRecord *record, const SafeguardNode *events, GError **error)
 {
-  if (!safeguard_area_record_add_all (record, events, error))
+  if (!safeguard_area_record_add_all (record, events, error)
+      || !check_times (record, events, error))
     return FALSE;
 
   Steps steps = count_steps (SAFEGUARD_RECORD (record)->events);

@@ -5,6 +5,9 @@
 #include "safeguard-area-import-private.h"
 #include "safeguard-area-transfer-private.h"
 #include "safeguard-casework-private.h"
+#include "safeguard-cell-private.h"
+#include "safeguard-event-error-private.h"
+#include "safeguard-feed-private.h"
 
 /* A rejected row is tried after each later row, but only this many times for each row in the
  * record. After that it is tried only at the end, so that the time stays linear. */
@@ -66,12 +69,108 @@ has_not_held (const SafeguardRow *row)
   return FALSE;
 }
 
+static gboolean
+was_accepted (const SafeguardSyncRow *row)
+{
+  return row->is_unchanged && safeguard_sync_row_peek_mark (row)->rejected == NULL;
+}
+
+gboolean
+safeguard_feed_is_missing_mark (const char *text)
+{
+  SafeguardCell cell = safeguard_cell_read (text);
+
+  return cell.length == 0 || (cell.length == 2 && g_ascii_strncasecmp (cell.text, "NA", 2) == 0);
+}
+
+/* A failed join leaves such a mark in place of a note. The stored version then still counts. */
+static void
+check_text_is_kept (const SafeguardSync *sync, SafeguardSyncRow *self)
+{
+  const SafeguardFields *fields = safeguard_row_types_find (&sync->types, self->row.type)->fields;
+
+  if (fields == NULL || self->logged == NULL || self->logged->accepted == NULL)
+    return;
+  SAFEGUARD_NODE_FOREACH (value, self->fields)
+    {
+      if (value->kind != SAFEGUARD_NODE_SCALAR || !safeguard_feed_is_missing_mark (value->text))
+        continue;
+
+      g_autofree char *name = safeguard_name_to_id (value->key);
+      const SafeguardField *field = safeguard_fields_find (fields, name);
+      const SafeguardNode *stored = safeguard_event_peek_field (self->logged->accepted, name);
+
+      if (field != NULL && field->type == SAFEGUARD_FIELD_TEXT && stored != NULL
+          && stored->kind == SAFEGUARD_NODE_SCALAR
+          && !safeguard_feed_is_missing_mark (stored->text))
+        {
+          safeguard_field_error_with_remedy (
+              &self->row.error, SAFEGUARD_ERROR_WRONG_VALUE, field->name,
+              "Send the text again. If it was wrong, replace it with a sentence that says so.",
+              "a mark of a missing value cannot replace the stored text");
+          return;
+        }
+    }
+}
+
+gboolean
+safeguard_sync_check_new_time (SafeguardAreaRecord *record,
+                               const SafeguardNode *row,
+                               GError **error)
+{
+  const char *at = safeguard_node_say (row, "at"), *type = safeguard_node_say (row, "type");
+  const char *time = safeguard_node_say (row, SAFEGUARD_FIELD_TIME);
+
+  if (at != NULL && !safeguard_field_check_new_time ("at", at, error))
+    return FALSE;
+  if (time == NULL || type == NULL)
+    return TRUE;
+
+  /* The date makes no difference to this check. */
+  g_autofree char *text = g_strconcat ("2026-01-01 ", time, NULL);
+
+  if (safeguard_field_check_new_time (SAFEGUARD_FIELD_TIME, text, NULL))
+    return TRUE;
+
+  g_autoptr (SafeguardFields) fields = safeguard_area_record_get_fields (record, type, NULL);
+
+  /* A pack may have a field of its own with that name. */
+  return (fields != NULL && safeguard_fields_find (fields, SAFEGUARD_FIELD_TIME) != NULL)
+         || safeguard_field_check_new_time (SAFEGUARD_FIELD_TIME, text, error);
+}
+
+/* A row that is stored with that time keeps it. Any other counts from its written date. */
+static void
+check_time_is_clear (const SafeguardSync *sync, SafeguardSyncRow *self)
+{
+  SafeguardEvent *stored = self->logged != NULL ? self->logged->accepted : NULL;
+  const SafeguardMoment *before = stored != NULL ? safeguard_event_peek_moment (stored) : NULL;
+
+  if (before != NULL && safeguard_node_get (self->nodes, SAFEGUARD_FIELD_TIME) == NULL
+      && before->day == self->row.at.day && before->has_time == self->row.at.has_time
+      && (!before->has_time || before->instant == self->row.at.instant))
+    return;
+  if (safeguard_sync_check_new_time (sync->record, self->nodes, &self->row.error))
+    return;
+
+  const char *at = safeguard_node_say (self->nodes, "at");
+
+  if (at != NULL && !safeguard_field_check_new_time ("at", at, NULL))
+    {
+      g_autofree char *date = g_strndup (at, strcspn (at, " "));
+
+      safeguard_row_read_time ("at", date, &self->row.at, NULL);
+    }
+}
+
 static void
 read_given (const SafeguardSync *sync, SafeguardSyncRow *self)
 {
   copy_values (self);
   safeguard_row_init (&self->row, self->nodes);
   safeguard_row_set_role (&self->row, &sync->types, self->row.type);
+  if (self->row.error == NULL && !was_accepted (self))
+    check_time_is_clear (sync, self);
   /* The row may spell its date as a midnight. */
   if (self->row.at.day != 0 && !self->row.at.has_time)
     ((SafeguardNode *)safeguard_node_get (self->fields, "at"))->text = self->date
@@ -81,6 +180,8 @@ read_given (const SafeguardSync *sync, SafeguardSyncRow *self)
     safeguard_field_error_with_remedy (&self->row.error, SAFEGUARD_ERROR_MISSING_KEY, "recorded",
                                        "Give the date when the case was moved to this system.",
                                        "'not-held' needs the date of the migration");
+  if (self->row.error == NULL && !was_accepted (self))
+    check_text_is_kept (sync, self);
 }
 
 void
@@ -137,12 +238,6 @@ static gboolean
 is_lone_note (const SafeguardSync *self, const SafeguardRow *row)
 {
   return self->record->kind->find_day == NULL && g_str_equal (row->type, SAFEGUARD_EVENT_NOTE);
-}
-
-static gboolean
-was_accepted (const SafeguardSyncRow *row)
-{
-  return row->is_unchanged && safeguard_sync_row_peek_mark (row)->rejected == NULL;
 }
 
 static gboolean

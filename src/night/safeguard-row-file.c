@@ -4,6 +4,7 @@
 
 #include <glib/gstdio.h>
 
+#include "feed/safeguard-feed-private.h"
 #include "safeguard-cell-private.h"
 #include "safeguard-document-write-private.h"
 #include "safeguard-error-danger-private.h"
@@ -400,6 +401,14 @@ is_index (const Reader *self, guint column)
          && self->cell->str[strspn (self->cell->str, DIGITS)] == '\0';
 }
 
+/* A note can say only "None", but a failed join puts such a word in every row. */
+static gboolean
+is_missing_text (SafeguardRowCellUse use, const char *text)
+{
+  return (use == SAFEGUARD_ROW_CELL_NOTE || use == SAFEGUARD_ROW_CELL_PROSE)
+         && safeguard_feed_is_missing_mark (text);
+}
+
 /* The row as a JSON object. @bad_column gets the first, from 1, whose cell cannot be used.
  * (transfer full) */
 static char *
@@ -425,7 +434,7 @@ write_row (Reader *self, const SafeguardExtractRow *row, const EventType *type, 
       if (is_read && *name != '\0' && !g_str_equal (name, UNREADABLE))
         {
           safeguard_json_add_text (json, name, self->cell->str);
-          table->n_values[i]++;
+          table->n_values[i] += !is_missing_text (type->uses[i], self->cell->str);
           continue;
         }
       if (unreadable == NULL)
@@ -483,6 +492,12 @@ is_cut (const Reader *self, const SafeguardExtractRow *row)
          || (row->n_fields <= table->columns[AT] + 1 && !is_date (row, table->columns[AT]));
 }
 
+static gboolean
+has_date_and_type (Reader *self, const SafeguardExtractRow *line)
+{
+  return is_date (line, self->table.columns[AT]) && find_type (self, line)->is_known;
+}
+
 /* A note that opens a quotation mark, and does not close it, takes in the lines below. */
 static gboolean
 has_swallowed_row (Reader *self, const SafeguardExtractRow *row)
@@ -491,14 +506,29 @@ has_swallowed_row (Reader *self, const SafeguardExtractRow *row)
       = row->n_lines > 1 ? safeguard_extract_read_below (self->extract, row) : NULL;
 
   for (guint i = 0; below != NULL && i < safeguard_extract_get_n_rows (below); i++)
-    {
-      const SafeguardExtractRow *line = safeguard_extract_get_row (below, i);
-
-      if (is_date (line, self->table.columns[AT]) && find_type (self, line)->is_known)
-        return TRUE;
-    }
+    if (has_date_and_type (self, safeguard_extract_get_row (below, i)))
+      return TRUE;
 
   return FALSE;
+}
+
+/* Each of those lines is searched for danger under its own headings. */
+static void
+add_swallowed_rows (Reader *self, const SafeguardExtractRow *row)
+{
+  SafeguardExtract *whole = self->extract;
+  g_autoptr (SafeguardExtract) below = safeguard_extract_read_below (whole, row);
+
+  self->extract = below;
+  for (guint i = 0; below != NULL && i < safeguard_extract_get_n_rows (below); i++)
+    {
+      SafeguardExtractRow line = *safeguard_extract_get_row (below, i);
+
+      line.line += row->line;
+      if (has_date_and_type (self, &line) || has_danger (self, &line))
+        add_stray (self, &line, "it is inside the quotation marks of an earlier line");
+    }
+  self->extract = whole;
 }
 
 static void
@@ -508,6 +538,7 @@ add_row (Reader *self, const SafeguardExtractRow *row, gboolean is_last)
   const EventType *type = find_type (self, row);
   g_autofree char *id = read_id (self, row, RECORD);
   guint n_ambiguous = self->cells.n_ambiguous;
+  gboolean has_swallowed = has_swallowed_row (self, row);
 
   table->n_lines++;
   if (is_last && self->has_open_end && is_cut (self, row))
@@ -518,7 +549,7 @@ add_row (Reader *self, const SafeguardExtractRow *row, gboolean is_last)
     }
   else if (row->fault != NULL)
     add_stray (self, row, row->fault);
-  else if (has_swallowed_row (self, row))
+  else if (has_swallowed)
     {
       add_stray (self, row, "a quotation mark is not closed");
       safeguard_hold_reasons_add (self->source->faults, "unread",
@@ -543,6 +574,8 @@ add_row (Reader *self, const SafeguardExtractRow *row, gboolean is_last)
       table->n_short += row->n_fields < table->names->len;
       self->whole->n_rows++;
     }
+  if (has_swallowed)
+    add_swallowed_rows (self, row);
 }
 
 /* Most lines fit the table and have a date, so they cannot be headings. */

@@ -189,6 +189,28 @@ class Limits(NightTest):
         self.sync(make_file(rows))
         self.assert_limit(empty(5), empty(6), {'column-emptied'})
 
+    def test_a_missing_value_does_not_replace_a_note(self):
+        text = 'She said her uncle touches her private parts'
+
+        def write(mark, count):
+            return join_lines('record,id,type,at,text', *(
+                f'c{number},1,note,2026-12-07,{mark if number < count else text}' for number in range(8)))
+        self.sync(write('', 0))
+        for mark in 'NA', 'nan', 'None', 'null':
+            self.assertIn('column-emptied', self.hold(write(mark, 8))['why'], mark)
+        for mark in 'NA', 'NA', 'None':
+            report = self.sync(write(mark, 1), status=1)
+            self.assertEqual([(one['record'], one['outcome']) for one in report['problems']], [('c0', 'rejected')])
+            self.assertEqual(self.read_rows('c0')['1']['text'], text)
+        self.assertEqual(self.sync(write('', 0))['problems'], [])
+
+    def test_a_swallowed_row_reports_danger(self):
+        for ending in '\n', '':
+            report = self.hold(join_lines(
+                'record,id,type,at,immediate-danger,text', 'c1,1,note,2026-12-01,,"Mum said',
+                'c2,2,facts,2026-12-07,yes,', 'c4,2,facts,2026-12-07,no,') + 'c3,3,note,2026-12-01,,5 ft 2"' + ending)
+            self.assertEqual(report['in_danger'], ['line 3'])
+
     def test_an_older_export(self):
         self.file('rows.csv', make_file(self.load(1)[:-1]))
         os.utime(self.folder / 'rows.csv', (0, 1000))

@@ -232,13 +232,30 @@ class NightRangeTest(Case):
             self.assertEqual(list_stored(record)[-1]['at'][8:16], stored, typed)
 
     def test_history_and_retries_are_not_new_entries(self):
-        for event in ({'type': 'authority-aware', 'at': '2026-07-02 22:00-02:00'},
+        for event in ({'type': 'authority-aware', 'at': '2026-07-02 22:00:00-02:00'},
                       {'type': 'rapid-review-started', 'at': '2026-07-03'}):
             rows = [{'id': 'sent', 'type': 'notification-sent', 'at': '2026-07-03'}, {'id': 'old', **event}]
-            self.assertEqual([row['outcome'] for row in AREA.create('incident').sync(rows).rows], ['added'] * 2)
+            fed, imported = AREA.create('incident'), AREA.import_record('incident', rows)
+            self.assertEqual([row['outcome'] for row in fed.sync(rows).rows], ['added'] * 2)
+            # An earlier release stored the same time from this spelling.
+            rows[1]['at'] = event['at'].replace('22:00:00', '22:00')
+            self.assertNotIn('rejected', [row['outcome'] for row in fed.sync(rows).rows])
             with self.assertRaises(safeguard.Error) as caught:
-                AREA.import_record('incident', rows).add(event['type'], at=event['at'], id='old')
+                imported.add(event['type'], at=rows[1]['at'], id='old')
             self.assertEqual(caught.exception.code, 'duplicate-event')
+
+    def test_a_new_fed_or_imported_one_is_rejected(self):
+        # The second would be midnight in London.
+        for fields in ({'at': '2026-07-02 22:00-02:00'}, {'at': '2026-07-02 21:00-02:00'},
+                       {'at': '2026-07-02', 'time': '22:00-02:00'}):
+            rows, record = [{'id': 'a', 'type': 'went-missing', **fields}], AREA.create('concern')
+            for _ in range(2):
+                self.assertEqual([row['outcome'] for row in record.sync(rows).rows], ['rejected'])
+            self.assertEqual([event['at'] for event in list_stored(record) if event['type'] == 'went-missing'],
+                             ['2026-07-02'])
+            with self.assertRaises(safeguard.Error) as caught:
+                AREA.import_record('concern', rows)
+            self.assertEqual(caught.exception.code, 'impossible-time')
 
     def test_a_stored_one_keeps_its_offset(self):
         event = {'id': 'seen', 'type': 'child-seen', 'at': '2026-07-02 22:00-02:00'}
