@@ -9,6 +9,7 @@
 #include "safeguard-error-danger-private.h"
 #include "safeguard-event-error-private.h"
 #include "safeguard-feed-internal.h"
+#include "safeguard-stop-private.h"
 
 /* How often the date goes forwards and backwards from one event to the next. */
 typedef struct
@@ -110,8 +111,17 @@ safeguard_feed_import (SafeguardAreaRecord *record, const SafeguardNode *events,
 
   Steps steps = count_steps (SAFEGUARD_RECORD (record)->events);
 
-  return steps.n_backwards == 0 || record->kind->ignores_order_in_day || are_all_recorded (events)
-         || has_right_work (record, events, steps.n_backwards > MAX (steps.n_forwards, 1))
+  if (steps.n_backwards == 0 || record->kind->ignores_order_in_day || are_all_recorded (events))
+    return TRUE;
+
+  gboolean is_right
+      = has_right_work (record, events, steps.n_backwards > MAX (steps.n_forwards, 1));
+
+  /* A comparison that was stopped shows nothing about the order. */
+  if (!safeguard_stop_check (error))
+    return FALSE;
+
+  return is_right
          || safeguard_field_error_with_remedy (
              error, SAFEGUARD_ERROR_WRONG_VALUE, "events",
              "List the events oldest first, or give each one 'recorded', the time when it was "

@@ -8,6 +8,7 @@
 #include "safeguard-cell-private.h"
 #include "safeguard-event-error-private.h"
 #include "safeguard-feed-private.h"
+#include "safeguard-stop-private.h"
 
 /* A rejected row is tried after each later row, but only this many times for each row in the
  * record. After that it is tried only at the end, so that the time stays linear. */
@@ -356,9 +357,12 @@ add_or_reject (SafeguardSync *self, SafeguardAreaRecord *trial, SafeguardSyncRow
   return event;
 }
 
+/* A cancelled request admits no more rows, so that it reads no more notes. */
 static gboolean
 admit (SafeguardSync *self, SafeguardAreaRecord *trial, SafeguardSyncRow *row)
 {
+  if (!safeguard_stop_check (NULL))
+    return FALSE;
   if (row->is_final)
     safeguard_record_store (SAFEGUARD_RECORD (trial), row->event);
   else
@@ -440,7 +444,8 @@ salvage (SafeguardSync *self, const GPtrArray *rows, gboolean is_all)
   gboolean has_any = FALSE;
 
   SAFEGUARD_SYNC_FOREACH (row, rows)
-    if (row->rejection != NULL && row->stand_in == NULL && (is_all || !may_depend_on_others (row)))
+    if (row->rejection != NULL && row->stand_in == NULL && (is_all || !may_depend_on_others (row))
+        && safeguard_stop_check (NULL))
       {
         safeguard_sync_salvage (self, row);
         has_any |= row->event != NULL;

@@ -12,6 +12,7 @@
 #include "safeguard-event-fields-private.h"
 #include "safeguard-listing-table-private.h"
 #include "safeguard-record-overlays-private.h"
+#include "safeguard-stop-private.h"
 #include "safeguard-variant-fields-private.h"
 
 #define LIVE_FROM "live-from"
@@ -385,7 +386,8 @@ weigh (SafeguardSync *sync, GError **error)
   safeguard_sync_read_rows (sync);
   safeguard_sync_weigh_deletions (sync);
 
-  return TRUE;
+  /* A cancelled request leaves some rows neither accepted nor rejected. */
+  return safeguard_stop_check (error);
 }
 
 /* --- the table */
@@ -531,7 +533,8 @@ run (Call *self, const SafeguardNode *rows, const SafeguardNode *fields, GError 
   safeguard_sync_find_losses (sync);
   safeguard_sync_place_rejected (sync);
 
-  return safeguard_sync_store (sync, error);
+  /* Nothing has changed the record yet, and a stopped evaluation may have missed a loss. */
+  return safeguard_stop_check (error) && safeguard_sync_store (sync, error);
 }
 
 static SafeguardTable *

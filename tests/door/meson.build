@@ -10,7 +10,7 @@ foreach name : ['door', 'fund', 'half', 'questions', 'questions-random', 'record
     env: door_env, suite: ['unit', 'door', name in ['door', 'fund'] ? [] : 'repetitive', subjects_of.get('door-' + name, [])],
     protocol: 'tap', args: fixed_seed, timeout: 120)
 endforeach
-foreach name : ['danger', 'headline', 'record-cache']
+foreach name : ['cancelled', 'danger', 'headline', 'record-cache']
   test('door-' + name,
     executable('test-door-' + name, 'test-' + name + '.c', dependencies: [internal_dep, json_dep]),
     env: door_env, suite: ['unit', 'door'], protocol: 'tap', args: fixed_seed, timeout: 120)
