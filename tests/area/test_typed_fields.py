@@ -77,6 +77,11 @@ def process(name='campaign', area=AREA):
     return record
 
 
+def list_courses(report):
+    """The published courses, without their total."""
+    return [row for row in report.table('training') if row['day']] if 'training' in report.tables else []
+
+
 def rows(record, table):
     return [dict(row) for row in record.evaluate().find_table(table).rows]
 
@@ -232,6 +237,43 @@ governance:""")
             course.correct('again', 'Wrong figure', attended=26)
             course.retract('again', 'It has its own record')
             self.assertEqual(area.year([course]).answer['remarks'], [])
+
+    @staticmethod
+    def list_sessions(*dates):
+        sessions = [{'id': f's{n}', 'type': 'training-held', 'at': at, 'attended': 18} for n, at in enumerate(dates)]
+        return [{'id': 'o', 'type': 'opened', 'at': '2024-05-02', 'process': 'training'}, *sessions]
+
+    def test_the_report_withholds_training_only_in_a_year_with_one_of_several_sessions(self):
+        area = safeguard.Area.open('leeds', now='2027-04-30T12:00')
+        other = area.import_record('process', self.list_sessions('2026-09-01'))
+        for dates, n_courses in ((['2026-05-10'], 2), (['2026-05-10', '2026-06-10'], 0),
+                                 (['2026-03-30', '2026-03-31'], 1), (['2026-03-31', '2026-04-01'], 0),
+                                 (['2027-03-31', '2027-04-01'], 0), (['2027-04-01', '2027-04-02'], 1),
+                                 (['2025-05-10', '2025-06-10', '2026-06-10'], 0)):
+            with self.subTest(dates):
+                report = area.report([other, area.import_record('process', self.list_sessions(*dates))], year='2026-27')
+                self.assertEqual(sum(row['came'] == 18 for row in list_courses(report)), n_courses)
+                missing = {one['id']: one['missing'] for one in report.missing}
+                self.assertEqual('data errors' in missing['training'], n_courses == 0)
+
+    def test_a_record_for_each_session_releases_the_figures(self):
+        area = safeguard.Area.open('leeds', now='2027-04-30T12:00')
+        events = self.list_sessions('2026-05-10', '2026-06-10')
+        typed, fed = area.import_record('process', events), area.create('process')
+        fed.sync(events)
+        second = area.import_record('process', self.list_sessions('2026-06-10'))
+        for course, advice, correct in ((typed, 'retract', lambda: typed.retract('s1', 'It has its own record')),
+                                        (fed, 'source', lambda: fed.sync(events[:2]))):
+            with self.subTest(advice):
+                report = area.report([course], year='2026-27')
+                self.assertEqual(list_courses(report), [])
+                notices = [notice for notice in report.answer['notices'] if 'session' in notice]
+                self.assertEqual([advice in notice for notice in notices], [True, True])
+                self.assertIn('in doubt', area.report([course], period='2026-27 Q1').to_html())
+                correct()
+                report = area.report([course, second], year='2026-27')
+                self.assertEqual([row['came'] for row in list_courses(report)], [18, 18])
+                self.assertNotIn('in doubt', area.report([course, second], period='2026-27 Q1').to_html())
 
     def test_an_agreed_date_lasts_until_the_step_is_next_done(self):
         record = process()

@@ -5,6 +5,7 @@
 #include "safeguard-error-parts-private.h"
 #include "safeguard-ledger-private.h"
 #include "safeguard-area-record-private.h"
+#include "safeguard-feed-mark-private.h"
 #include "safeguard-office-stored-private.h"
 #include "safeguard-proceeding-private.h"
 #include "safeguard-process-courses-private.h"
@@ -273,34 +274,119 @@ add_figures (const Reader *self, const Values *values)
                       quarter.year, values->cells[SAFEGUARD_USE_FIGURE_YEARLY_TOTAL].number);
 }
 
-/* --- each record */
+/* --- a course with several sessions */
 
 /* A new entry for a second session is rejected, but a stored record may have one. */
+static SafeguardEvent *
+find_other_session (SafeguardResult *result, const SafeguardTypedEntries *entries)
+{
+  return entries->events->len == 1
+             ? safeguard_course_find_other_session (result->context.history, entries->type,
+                                                    entries->events->pdata[0])
+             : NULL;
+}
+
+/* A row from a feed cannot be retracted, so it needs other advice. */
+static gboolean
+is_fed (SafeguardEvent *event)
+{
+  return (safeguard_event_get_row_origin (event).flags & SAFEGUARD_ROW_FED) != 0;
+}
+
 static void
 report_other_session (const Reader *self,
                       SafeguardResult *result,
                       const SafeguardTypedEntries *entries)
 {
-  SafeguardEvent *other
-      = entries->events->len == 1
-            ? safeguard_course_find_other_session (result->context.history, entries->type,
-                                                   entries->events->pdata[0])
-            : NULL;
+  SafeguardEvent *other = find_other_session (result, entries);
 
   if (other == NULL)
     return;
 
   g_autofree char *date = safeguard_day_number_to_text (safeguard_event_peek_moment (other)->day);
+  const char *removal = is_fed (other) ? "delete the source's row" : "retract entry";
   const SafeguardYearRemark remark
       = {self->stored->at, SAFEGUARD_YEAR_REMARK_FAULT,
          safeguard_texts_print (self->records->texts,
                                 "the course has a second session on %s, whose learners are not "
                                 "counted. Was it held again? If so, "
-                                "start another record for it. Then retract entry %s",
-                                date, safeguard_event_get_id (other))};
+                                "start another record for it. Then %s %s",
+                                date, removal, safeguard_event_get_id (other))};
 
   g_array_append_val (self->records->remarks, remark);
 }
+
+static gboolean
+has_event_between (SafeguardResult *result,
+                   const char *type,
+                   SafeguardDayNumber first,
+                   SafeguardDayNumber last)
+{
+  const GPtrArray *events = safeguard_history_get_events (result->context.history);
+
+  for (guint i = 0; i < events->len; i++)
+    {
+      SafeguardDayNumber day = safeguard_event_peek_moment (events->pdata[i])->day;
+
+      if (safeguard_event_is_of_type (events->pdata[i], type) && day >= first && day <= last)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* The error, if @record has several sessions and any is from @first to @last. Otherwise NULL. */
+static const char *
+check_sessions (SafeguardAreaRecord *record, SafeguardDayNumber first, SafeguardDayNumber last)
+{
+  if (!g_str_equal (safeguard_area_record_get_kind (record), "process"))
+    return NULL;
+
+  /* The reading of the files has already reported a record that cannot be evaluated. */
+  g_autoptr (SafeguardResult) result = safeguard_office_evaluate_stored (record, NULL);
+  const SafeguardTypedEntries *entries;
+
+  if (result == NULL)
+    return NULL;
+  for (guint i = 0; (entries = safeguard_typed_entries_get (result, i)) != NULL; i++)
+    {
+      SafeguardEvent *other = find_other_session (result, entries);
+
+      if (other == NULL || !has_event_between (result, entries->type->id, first, last))
+        continue;
+
+      return is_fed (other) ? "the course has more than one session. In the source system, give "
+                              "each session its own record, and delete any row that is a mistake"
+                            : "the course has more than one session. Keep one, and retract the "
+                              "entries for the others. Start a record for each other session that "
+                              "was held";
+    }
+
+  return NULL;
+}
+
+void
+safeguard_year_records_mark_second_sessions (SafeguardYearRecords *self,
+                                             SafeguardDayNumber first,
+                                             SafeguardDayNumber last)
+{
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearStored, stored, self->counted)
+    {
+      const char *says = check_sessions (stored->record, first, last);
+
+      if (says == NULL)
+        continue;
+
+      /* The whole record is treated as one column of a table. */
+      const SafeguardYearColumn column = {.at = stored->at,
+                                          .kind = "training",
+                                          .error = {stored->at, SAFEGUARD_YEAR_REMARK_FAULT, says}};
+
+      g_array_append_val (self->columns, column);
+    }
+}
+
+/* --- each record */
 
 /* A process is one course. In any other record, each event is separate. */
 static void

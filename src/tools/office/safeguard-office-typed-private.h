@@ -10,6 +10,12 @@
  * entries up to @today, because the last quarter's figures and a course's follow-up arrive after
  * the year ends. */
 void safeguard_year_records_add_typed (SafeguardYearRecords *self, SafeguardDayNumber today);
+/* Puts the training figures in doubt if a stored course has several sessions, and any of them is
+ * from @first to @last. Call it on the first reading of the files, so that
+ * safeguard_year_records_withholds() applies to the second. */
+void safeguard_year_records_mark_second_sessions (SafeguardYearRecords *self,
+                                                  SafeguardDayNumber first,
+                                                  SafeguardDayNumber last);
 /* @result may be NULL. */
 gboolean safeguard_stored_has_typed_fields (SafeguardResult *result);
 /* Sets the numbers of cases that @result gives. */

@@ -4,6 +4,7 @@
 
 #include "safeguard-ledger-private.h"
 #include "safeguard-office-row-dates-private.h"
+#include "safeguard-office-typed-private.h"
 
 typedef struct
 {
@@ -106,6 +107,7 @@ safeguard_report_mark_errors (SafeguardYearlyReport *self)
          safeguard_financial_year_end ((gint)self->year)};
 
   mark_lost_data (&search);
+  safeguard_year_records_mark_second_sessions (self->records, search.first, search.last);
 }
 
 gboolean
