@@ -132,7 +132,7 @@ safeguard_concern_review_note (SafeguardConcernFile *file, SafeguardConcernEntry
   gboolean is_empty = TRUE;
 
   /* A review says nothing about words that a correction has added since. But a fact that it
-   * confirmed is not only suggested. */
+   * confirmed is not only suggested. Danger is the exception, because it may have ended since. */
   gboolean is_current = read == NULL || g_str_equal (read, checksum);
 
   SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (review, NULL))
@@ -142,7 +142,9 @@ safeguard_concern_review_note (SafeguardConcernFile *file, SafeguardConcernEntry
       {
         if (is_current
             || (safeguard_note_review_says (value, SAFEGUARD_REVIEW_CONFIRMED)
-                && safeguard_notes_find (worry->details.notes, value->key) != NULL))
+                && safeguard_notes_find (worry->details.notes, value->key) != NULL
+                && safeguard_vocabulary_find (file->thresholds->vocabulary, value->key)
+                       != file->danger))
           set_answer (file, worry, value);
         if (!safeguard_note_review_says (value, SAFEGUARD_REVIEW_CONFIRMED))
           undo_confirmation (file, worry, value->key);
