@@ -49,6 +49,14 @@ class RejectedRow(unittest.TestCase):
                 self.assertNotIn('in doubt', self.report(kind, **QUARTER).to_html())
                 self.assertIn('in doubt', self.report(kind, '90 noot ref=7', **QUARTER).to_html())
 
+    def test_a_rejected_payment_is_not_called_unpaid(self):
+        pledge, spending = '500 pledged from=police pounds=13800', '100 spent heading=training pounds=5'
+        for payments, n_unpaid in (((), 1), (('400 received from=police pounds=13,8OO',), 0)):
+            folder = self.enterContext(tempfile.TemporaryDirectory())
+            Feed(pledge, spending, *payments, kind='fund', live=600).record.save(pathlib.Path(folder, 'fed.json'))
+            paper = area().report(folder, **QUARTER)
+            self.assertEqual(len(paper.table('unpaid')) if 'unpaid' in paper.tables else 0, n_unpaid)
+
     def test_the_board_paper_still_shows_danger(self):
         for kind in KINDS:
             with self.subTest(kind):

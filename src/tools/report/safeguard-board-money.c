@@ -340,7 +340,7 @@ list_unpaid (const SafeguardReportMaking *self, const Span *so_far)
       const SafeguardFundRuling *fund
           = stored->result != NULL ? safeguard_result_get_fund (stored->result) : NULL;
 
-      if (fund == NULL)
+      if (fund == NULL || safeguard_stored_has_rejected_rows (stored->record))
         continue;
       SAFEGUARD_ARRAY_FOREACH (SafeguardPromise, promise, fund->book->accounts)
         if (promise->year < (gint)self->report->year && promise->unpaid > 0)
