@@ -101,7 +101,8 @@ check_text_is_kept (const SafeguardSync *sync, SafeguardSyncRow *self)
       const SafeguardField *field = safeguard_fields_find (fields, name);
       const SafeguardNode *stored = safeguard_event_peek_field (self->logged->accepted, name);
 
-      if (field != NULL && field->type == SAFEGUARD_FIELD_TEXT && stored != NULL
+      /* In any other field, such as who approved a closure, the mark is a real withdrawal. */
+      if (field != NULL && g_str_equal (field->name, "text") && stored != NULL
           && stored->kind == SAFEGUARD_NODE_SCALAR
           && !safeguard_feed_is_missing_mark (stored->text))
         {

@@ -16,6 +16,15 @@ def list_dates(feed):
     return {(item.id, item.due) for item in list_open(feed.record) if item.due}
 
 
+class WithdrawnApproval(unittest.TestCase):
+    def test_a_mark_of_a_missing_value_takes_back_an_approval(self):
+        closure = '5 case-closed covers=r2 reason=Done approved-by='
+        for mark in 'None', 'N/A':
+            feed = Feed(abuse(9), closure + 'manager', ago=2)
+            self.assertNotIn(DISCUSSION, feed.work)
+            self.assertIn(DISCUSSION, feed.send(abuse(9), closure + mark).work)
+
+
 class Missing(unittest.TestCase):
     def test_a_row_stays_until_accepted_if_losing_it_would_end_protection(self):
         for row in ('1 facts immediate-danger', '1 facts sexual-abuse', '1 contact-received', '5 became-looked-after',
