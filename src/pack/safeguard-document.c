@@ -155,7 +155,8 @@ safeguard_document_make_request (SafeguardDocument *document)
   return make_record (document);
 }
 
-/* Puts U+FFFD in place of each NUL, half of a surrogate pair, or byte that is not UTF-8. */
+/* Puts U+FFFD in place of each NUL or half of a surrogate pair. A byte that is not UTF-8 is read as
+ * Windows-1252, because "isn't breathing" would mean nothing without its apostrophe. */
 static SafeguardDocument *
 read_with_replacements (const char *name, const char *json)
 {
@@ -163,7 +164,7 @@ read_with_replacements (const char *name, const char *json)
   g_autoptr (GRegex) escapes = g_regex_new (
       "(?:\\\\\\\\|\\\\u(?i:d[89ab]..)\\\\u(?i:d[c-f]..))(*SKIP)(*FAIL)|\\\\u(?i:0000|d[89a-f][0-9a-f]{2})",
       G_REGEX_RAW, 0, NULL);
-  g_autofree char *valid = g_utf8_make_valid (json, -1);
+  g_autofree char *valid = safeguard_encoding_salvage (json, strlen (json));
   g_autofree char *text = g_regex_replace_literal (escapes, valid, -1, 0, "\\ufffd", 0, NULL);
 
   return text != NULL && !g_str_equal (text, json) && check_size (name, strlen (text), NULL)

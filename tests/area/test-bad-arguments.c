@@ -75,7 +75,7 @@ test_json (void)
 {
   g_autoptr (SafeguardArea) area = open_area ();
   g_autoptr (SafeguardAreaRecord) record = safeguard_area_create (area, "concern", "c-1", NULL);
-  GError *errors[5] = {NULL};
+  GError *errors[4] = {NULL};
 
 #define EVENTS                                                                                     \
   "[{\"type\":\"note\",\"at\":\"2026-12-01\",\"text\":\"The baby isn\222t breathing\"}]"
@@ -84,17 +84,37 @@ test_json (void)
                                       "\"area\":\"kent\",\"events\":" EVENTS "}",
                                       NULL, &errors[0]));
   g_assert_null (safeguard_area_import_record (area, "concern", EVENTS, NULL, &errors[1]));
-  g_assert_null (safeguard_area_record_sync (record, EVENTS, NULL, &errors[2]));
-  g_assert_false (safeguard_area_record_set_extra (record, "x-name", "\"Zo\353\"", &errors[3]));
-  g_assert_null (safeguard_fund_mapping_new ("source: \243", &errors[4]));
+  g_assert_false (safeguard_area_record_set_extra (record, "x-name", "\"Zo\353\"", &errors[2]));
+  g_assert_null (safeguard_fund_mapping_new ("source: \243", &errors[3]));
   for (guint i = 0; i < G_N_ELEMENTS (errors); i++)
     {
       g_autoptr (GError) error = errors[i];
       g_autofree char *danger = safeguard_error_dup_danger (error);
 
       g_assert_error (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_NOT_UTF8);
-      g_assert_cmpint (danger != NULL, ==, i < 3);
+      g_assert_cmpint (danger != NULL, ==, i < 2);
     }
+}
+
+/* One bad byte must not stop a child's other rows, or hide the danger in its own. */
+static void
+test_fed_json (void)
+{
+  g_autoptr (SafeguardArea) area = open_area ();
+  g_autoptr (SafeguardAreaRecord) record = safeguard_area_create (area, "concern", "c-1", NULL);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (SafeguardTable) table
+      = safeguard_area_record_sync (record,
+                                    "[{\"id\":1,\"type\":\"note\",\"at\":\"2026-12-01\","
+                                    "\"text\":\"The baby isn\222t breathing\"}]",
+                                    NULL, &error);
+
+  g_assert_no_error (error);
+
+  g_autoptr (SafeguardResult) result = safeguard_area_record_evaluate (record, NULL, NULL, &error);
+
+  g_assert_no_error (error);
+  g_assert_true (safeguard_summary_is_danger (safeguard_result_get_summary (result)));
 }
 
 static void
@@ -124,6 +144,7 @@ main (int argc, char **argv)
   g_test_add_func ("/bad-arguments/judgement", test_judgement);
   g_test_add_func ("/bad-arguments/owner", test_owner);
   g_test_add_func ("/bad-arguments/json", test_json);
+  g_test_add_func ("/bad-arguments/fed-json", test_fed_json);
   g_test_add_func ("/bad-arguments/stamp", test_stamp);
 
   return g_test_run ();
