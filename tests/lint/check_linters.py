@@ -24,14 +24,16 @@ MYPY = ['mypy', '--disallow-untyped-defs', '--disallow-incomplete-defs', '--igno
         '--no-namespace-packages', '--cache-dir=/dev/null']
 ESLINT = [HERE / 'javascript/node_modules/.bin/eslint', f'--config={HERE / "javascript/eslint.config.mjs"}',
           '--max-warnings=0', '--no-color']
-# Leaks are for valgrind and the sanitizers: cppcheck does not know who owns what an array takes.
+# cppcheck's description of these GLib functions is wrong, so it is given other names for them.
+MISDESCRIBED = ('g_array_set_clear_func', 'g_ascii_formatd', 'g_date_strftime', 'g_file_open_tmp',
+                'g_ptr_array_set_free_func', 'g_strchomp', 'g_strchug', 'g_string_free', 'g_unichar_to_utf8')
+MACROS = ('SAFEGUARD_COMPILATION', 'G_GNUC_PRINTF(a,b)=', 'G_DEFINE_ENUM_TYPE(...)=',
+          'G_ENCODE_VERSION(a,b)=((a)<<16|(b)<<8)', 'G_GINT64_MODIFIER="l"', 'G_GINT64_FORMAT="lld"',
+          'G_GUINT64_FORMAT="llu"', 'G_GSIZE_FORMAT="zu"', *(f'{name}=other_{name}' for name in MISDESCRIBED))
 # Without --std, cppcheck uses the newest C standard that it knows.
-CPPCHECK = [os.environ.get('CPPCHECK', 'cppcheck'),
-            '--quiet', '--language=c', '--enable=warning,performance,portability',
-            '--library=gtk', '--inline-suppr', '--template=gcc', '--error-exitcode=1', '-j2',
-            '--suppress=memleak', '--suppress=leakNoVarFunctionCall', '--suppress=allocaCalled',
-            '--suppress=assignmentInAssert', '-DSAFEGUARD_COMPILATION', '-DG_GNUC_PRINTF(a,b)=',
-            '-DG_DEFINE_ENUM_TYPE(...)=']
+CPPCHECK = [os.environ.get('CPPCHECK', 'cppcheck'), '--quiet', '--language=c', '--library=gtk', '--inline-suppr',
+            '--enable=warning,performance,portability', '--template=gcc', '--error-exitcode=1', '-j2',
+            f'--suppressions-list={HERE.resolve() / "cppcheck-allowed.txt"}', *(f'-D{macro}' for macro in MACROS)]
 ENDINGS = {'c': ('.c',), 'python': ('.py',), 'javascript': ('.js', '.cjs', '.mjs')}
 
 
