@@ -140,7 +140,7 @@ class WrittenTest(unittest.TestCase):
         for child, file in (('A1', path), ('C-1', before)):
             done = subprocess.run([COMMAND, 'journey', str(file), '--child', child, '--at', '2024-03-31'],
                                   capture_output=True, text=True, check=True, timeout=60)
-            self.assertIn('it was due on', done.stdout)
+            self.assertIn('overdue since', done.stdout)
 
     def test_a_second_plan_after_one_of_the_year_before(self):
         """What the later return calls the first is the second by the return before."""

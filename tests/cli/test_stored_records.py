@@ -261,7 +261,7 @@ class Hints(CommandTest):
         self.assertIn("'safeguard add FILE TYPE --list'", ' '.join(self.run_command(*words)[2].split()))
 
     def test_only_people_get_the_hint_in_a_reports_notice(self):
-        name = self.file('actions.csv', 'Action,Owner,Due\nWrite the plan,Police,31/02/2025\n')
+        name = self.file('actions.csv', 'Action,Owner,Due,Raised\nWrite the plan,Police,01/05/2025,01/06/2025\n')
         words = 'report', name, '--year', '2025-26'
         self.assertIn("'safeguard year --faults'", ' '.join(self.run_command(*words)[1].split()))
         notices = ' '.join(self.answer(*words)['notices'])

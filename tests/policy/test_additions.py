@@ -104,8 +104,9 @@ class Fund(OverlayCase):
                          '  reserves: {add: {training-reserve: {name: Training reserve, purpose: training}}}')
         self.assertEqual(balance(area, ('received', {'from': 'probation', 'pence': 50})), 1050)
         for name in ('training-reserve', 'review-reserve'):
-            self.assertEqual(balance(area, ('reserve-added', {'reserve': name, 'pence': 1})),
-                             balance(self.open(''), ('reserve-added', {'reserve': 'review-reserve', 'pence': 1})))
+            new_money = {'pence': 1, 'from-balance': False}
+            self.assertEqual(balance(area, ('reserve-added', {'reserve': name, **new_money})),
+                             balance(self.open(''), ('reserve-added', {'reserve': 'review-reserve', **new_money})))
 
     def test_a_changed_clause_needs_its_own_words(self):
         self.assertEqual([issue['code'] for issue in self.check('funding: {add: {host: {agency: health}}}')],

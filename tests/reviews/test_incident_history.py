@@ -720,7 +720,8 @@ class Rows(unittest.TestCase):
             result = make('incident', AWARE, *events).evaluate()
             self.assertEqual(result.summary.row_names, ['notify', 'now', 'then'])
             for row in json.loads(result.to_json())['summary']['rows']:
-                self.assertEqual({'hidden' not in row, row['text'] in str(result.summary)}, {row['name'] == shown})
+                self.assertEqual({'hidden' not in row, row['text'] in str(result.summary)},
+                                 {row['name'] in ('notify', shown)})
 
 
 class OwnSteps(unittest.TestCase):

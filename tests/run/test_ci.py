@@ -24,6 +24,7 @@ case $1 in
   test-debian) folder=build-debian/$2 ;;
   test-meson) folder=build-debian/meson ;;
   test-newest) folder=build-newest/build/meson-logs ;;
+  test-dotnet) folder=build-dotnet ;;
   *) exit 0 ;;
 esac
 [ "$1" = "$FAILS" ] && result=FAIL || result=OK
@@ -34,7 +35,7 @@ echo "output of $1"
 '''
 STEPS = {'.ci/run': ['test', 'test-all', 'sanitizers'],
          '.ci/release-check': ['test-web', 'test', 'packages', 'sanitizers', 'test-debian', 'test-meson',
-                               'test-newest']}
+                               'test-newest', 'test-dotnet']}
 
 
 class CiTest(unittest.TestCase):
@@ -86,7 +87,7 @@ class CiTest(unittest.TestCase):
 
     def test_the_short_suite_runs_before_anything_else_is_installed(self):
         self.call('.ci/run')
-        self.assertEqual(self.calls()[:2], ['install-packages running languages node testing', 'test'])
+        self.assertEqual(self.calls()[:2], ['install-packages running languages testing', 'test'])
 
     def test_only_the_short_suite_runs_years_ahead(self):
         self.call('.ci/run')
@@ -99,8 +100,8 @@ class CiTest(unittest.TestCase):
     def test_the_release_check_leaves_nothing_out(self):
         self.call('.ci/release-check')
         self.assertEqual(sorted(self.calls()[1:]),
-                         ['packages', 'sanitizers', 'test --suite sweeps', 'test-debian 13', 'test-meson',
-                          'test-newest', 'test-web'])
+                         ['packages', 'sanitizers', 'test --suite sweeps', 'test-debian 13', 'test-dotnet',
+                          'test-meson', 'test-newest', 'test-web'])
 
     def test_steps_that_run_side_by_side_have_nothing_left_to_install(self):
         source = (ROOT / 'run').read_text()
