@@ -51,6 +51,12 @@ class Cases(unittest.TestCase):
                 self.assertIn('transfer-in-conference', list_open(case))
                 self.assertFalse({'find-out', 'decide-response'} & set(list_open(case)))
 
+    def test_private_fostering_ends_screening_only_under_16(self):
+        for age, is_screened in (15, False), (16, True):
+            case = self.start('2026-10-16', '2026-10-12', age=age)
+            case.add('private-fostering-notified', at='2026-10-12')
+            self.assertEqual('decide-response' in list_open(case), is_screened)
+
     def test_a_settled_pupil_is_not_for_today_until_there_is_a_sign(self):
         for status in 'looked_after', 'child_protection_plan':
             case = self.start('2026-11-16', '2026-09-08', record_keeper='safeguarding-lead', **{status: True}, **SAFE)

@@ -16,8 +16,10 @@ def intended(rule):
 def statutory_work_ends_screening(loss):
     """A transfer in, an emergency order or private fostering ends the screening of an entry that reports nothing."""
     opening = ('transferred-in', 'emergency-protection-order', 'private-fostering', 'privately-fostered')
+    # Retracting a report leaves only the entry that reported nothing.
+    moves = loss.case.moves if loss.event == 'retract' else loss.case.moves[-1:]
     return (loss.what in ('find-out', 'decide-response') and loss.how == 'missing'
-            and any(name in loss.case.moves[-1] for name in opening) and bool(loss.case.view.tasks))
+            and any(name in move for name in opening for move in moves) and bool(loss.case.view.tasks))
 
 
 @intended
