@@ -84,6 +84,15 @@ safeguard_feed_is_missing_mark (const char *text)
   return cell.length == 0 || (cell.length == 2 && g_ascii_strncasecmp (cell.text, "NA", 2) == 0);
 }
 
+/* An approved ending is not kept for its reason, because the row may also withdraw the approval. */
+static gboolean
+may_report_harm (SafeguardEvent *stored, const char *field)
+{
+  return g_str_equal (field, "text")
+         || (g_str_equal (field, "reason")
+             && safeguard_event_peek_field (stored, "approved-by") == NULL);
+}
+
 /* A failed join leaves such a mark in place of a note. The stored version then still counts. */
 static void
 check_text_is_kept (const SafeguardSync *sync, SafeguardSyncRow *self)
@@ -101,8 +110,7 @@ check_text_is_kept (const SafeguardSync *sync, SafeguardSyncRow *self)
       const SafeguardField *field = safeguard_fields_find (fields, name);
       const SafeguardNode *stored = safeguard_event_peek_field (self->logged->accepted, name);
 
-      /* In any other field, such as who approved a closure, the mark is a real withdrawal. */
-      if (field != NULL && g_str_equal (field->name, "text") && stored != NULL
+      if (field != NULL && may_report_harm (self->logged->accepted, field->name) && stored != NULL
           && stored->kind == SAFEGUARD_NODE_SCALAR
           && !safeguard_feed_is_missing_mark (stored->text))
         {

@@ -24,6 +24,13 @@ class WithdrawnApproval(unittest.TestCase):
             self.assertNotIn(DISCUSSION, feed.work)
             self.assertIn(DISCUSSION, feed.send(abuse(9), closure + mark).work)
 
+    def test_but_it_does_not_replace_the_reason_for_a_referral(self):
+        feed = Feed(child(9), f'1 referral-received reason={TOLD}')
+        before = feed.work
+        feed.send(child(9), '1 referral-received reason=N/A')
+        self.assertTrue(feed.having('rejected'))
+        self.assertLessEqual(set(before), set(feed.work))
+
 
 class Missing(unittest.TestCase):
     def test_a_row_stays_until_accepted_if_losing_it_would_end_protection(self):
