@@ -52,7 +52,8 @@ class DemoTest(unittest.TestCase):
         self.assertLessEqual(max(map(len, lines)), 80)
 
     def test_it_opens_with_a_whole_answer(self):
-        self.assertRegex(self.whole, r'(?s)^  Notify the national panel by \w+ \d+ \w+ \d{4}\..*\n +who .*\n +why .*16C')
+        self.assertRegex(self.whole,
+                         r'(?s)^  Notify the national panel by \w+ \d+ \w+ \d{4}\..*\n +who .*\n +why .*16C')
 
     def test_it_ends_with_an_answer_and_its_source_for_each_subject(self):
         expected = ('Level 4.*Source: Safeguarding Children in Stockport, How to report a concern',
