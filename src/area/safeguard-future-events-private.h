@@ -13,6 +13,7 @@ typedef struct
   gboolean is_now;
   const GPtrArray *stored; /* the events that were known when it began, as the rules read them */
   gboolean is_untimed;     /* nobody gave a time, so @at is that of the last event */
+  GPtrArray *log;          /* the same events as they were stored */
 } SafeguardEvaluation;
 
 /* Applies the rules to the events of @history that had happened by the time of @self. */

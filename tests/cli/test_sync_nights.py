@@ -39,6 +39,15 @@ def leave_out(rows, kind, count):
     return [row for row in rows if row not in lost]
 
 
+class NotHeld(NightTest):
+    def test_it_is_said_once_for_the_folder(self):
+        rows = [make_row(f'c{n}', 'p', 'child-protection-plan-began', f'2026-11-0{n}') for n in (2, 3)]
+        self.sync(make_file(rows[:1]), '--not-held', 'core-group-held,plan-visit')
+        self.assertEqual(self.sync(make_file(rows))['created'], 1)
+        _, listed, _ = self.run_command('show', 'cases', '--at', MORNING, '--csv')
+        self.assertEqual((listed.count('first-review-conference'), listed.count('core-group')), (2, 0))
+
+
 class Limits(NightTest):
     def load(self, count):
         rows = make_rows(count)

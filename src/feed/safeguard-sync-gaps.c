@@ -1,0 +1,147 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads and checks a source's statement of what it does not record. */
+#include "safeguard-feed-internal.h"
+
+#include <string.h>
+
+#include "safeguard-area-private.h"
+#include "safeguard-casework-private.h"
+#include "safeguard-event-draft-private.h"
+#include "safeguard-event-fields-private.h"
+#include "safeguard-policy-casework-private.h"
+
+#define HELD "held"
+
+/* A value is a name, several with commas or spaces between them, or a list of those. */
+static gboolean
+add_names (GPtrArray *names, const char *option, const SafeguardNode *value, GError **error)
+{
+  if (value == NULL || safeguard_node_is_nothing (value))
+    return TRUE;
+  if (value->kind == SAFEGUARD_NODE_MAP)
+    return safeguard_field_error (error, SAFEGUARD_ERROR_WRONG_TYPE, option, NULL,
+                                  "the value must be a list of names");
+
+  g_auto (GStrv) parts
+      = g_strsplit_set (value->kind == SAFEGUARD_NODE_SCALAR ? value->text : "", ", ", 0);
+
+  for (char **part = parts; *part != NULL; part++)
+    if (**part != '\0')
+      g_ptr_array_add (names, g_strdelimit (g_ascii_strdown (*part, -1), "_", '-'));
+  SAFEGUARD_NODE_FOREACH (member, value)
+    if (!add_names (names, option, member, error))
+      return FALSE;
+
+  return TRUE;
+}
+
+/* Ticks come last, because the notice calls them "other tasks". */
+static int
+compare_names (gconstpointer a, gconstpointer b)
+{
+  const char *one = *(const char *const *)a, *other = *(const char *const *)b;
+  int order = g_str_equal (one, SAFEGUARD_EVENT_STEP_DONE)
+              - g_str_equal (other, SAFEGUARD_EVENT_STEP_DONE);
+
+  return order != 0 ? order : strcmp (one, other);
+}
+
+/* The names as a mark stores them, so that their order makes no difference. (transfer full) */
+static char *
+read_names (const char *option, const SafeguardNode *value, GError **error)
+{
+  g_autoptr (GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
+
+  if (!add_names (names, option, value, error))
+    return NULL;
+
+  GString *text = g_string_new (NULL);
+
+  g_ptr_array_sort (names, compare_names);
+  for (guint i = 0; i < names->len; i++)
+    if (i == 0 || !g_str_equal (names->pdata[i], names->pdata[i - 1]))
+      g_string_append (g_string_append (text, i > 0 ? " " : ""), names->pdata[i]);
+
+  return g_string_free (text, FALSE);
+}
+
+static gboolean
+check_names (const SafeguardCaseworkRules *rules,
+             const char *option,
+             const char *text,
+             GError **error)
+{
+  g_auto (GStrv) names = safeguard_feed_names_split (text);
+  gboolean takes_events = !g_str_equal (option, HELD);
+
+  for (char **name = names; *name != NULL; name++)
+    {
+      gboolean is_event
+          = g_str_equal (*name, SAFEGUARD_EVENT_STEP_DONE)
+            || safeguard_casework_rules_find (rules, SAFEGUARD_CASEWORK_EVENTS, *name) != NULL;
+
+      if (!(takes_events && is_event)
+          && safeguard_casework_rules_find (rules, SAFEGUARD_CASEWORK_STEPS, *name) == NULL)
+        return safeguard_field_error_with_remedy (
+            error, SAFEGUARD_ERROR_WRONG_VALUE, option,
+            takes_events ? "Give types of event, such as core-group-held, or tasks' ids."
+                         : "Give tasks' ids, such as care-plan.",
+            "a concern has no %s called '%.60s'", takes_events ? "event or task" : "task", *name);
+    }
+
+  return TRUE;
+}
+
+static gboolean
+check (const SafeguardSync *self, const char *not_held, const char *held, GError **error)
+{
+  if (self->record->kind != &safeguard_kind_concern)
+    return safeguard_field_error_with_remedy (
+        error, SAFEGUARD_ERROR_UNKNOWN_KEY, SAFEGUARD_FIELD_NOT_HELD,
+        "Leave it out for this kind of record.", "only a concern can have 'not-held'");
+
+  g_autoptr (SafeguardPolicy) policy
+      = safeguard_area_get_policy (self->record->area, self->now.day, error);
+  SafeguardThresholds *thresholds
+      = policy != NULL ? safeguard_policy_get_thresholds (policy, error) : NULL;
+
+  if (thresholds == NULL)
+    return FALSE;
+
+  const SafeguardCaseworkRules *rules = safeguard_thresholds_peek_casework (thresholds);
+
+  return check_names (rules, SAFEGUARD_FIELD_NOT_HELD, not_held, error)
+         && check_names (rules, HELD, held, error);
+}
+
+gboolean
+safeguard_sync_read_gaps (SafeguardSync *self,
+                          const SafeguardNode *not_held,
+                          const SafeguardNode *held,
+                          GError **error)
+{
+  g_autofree char *lacking = read_names (SAFEGUARD_FIELD_NOT_HELD, not_held, error);
+  g_autofree char *excepted = lacking != NULL ? read_names (HELD, held, error) : NULL;
+
+  if (excepted == NULL)
+    return FALSE;
+  if (*lacking == '\0' && *excepted != '\0')
+    return safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_MISSING_KEY,
+                                              SAFEGUARD_FIELD_NOT_HELD, "Give both, or neither.",
+                                              "'held' lists only the exceptions to 'not-held'");
+
+  const SafeguardFeedMark *old
+      = safeguard_feed_log_find_gaps (SAFEGUARD_RECORD (self->record)->events);
+  gboolean is_same = old != NULL ? g_str_equal (lacking, old->not_held)
+                                       && g_str_equal (excepted, old->held != NULL ? old->held : "")
+                                 : *lacking == '\0';
+
+  if (not_held == NULL || is_same)
+    return TRUE;
+  if (!check (self, lacking, excepted, error))
+    return FALSE;
+  self->not_held = g_steal_pointer (&lacking);
+  self->held = *excepted != '\0' ? g_steal_pointer (&excepted) : NULL;
+
+  return TRUE;
+}
