@@ -43,7 +43,7 @@ safeguard_action_reject_unknown (GError **error)
 {
   return safeguard_error_set_advised (error, SAFEGUARD_ERROR_UNKNOWN_ENTRY,
                                       "no agreed action has this reference",
-                                      "Check the reference, or record 'action-agreed' first.");
+                                      "Check the reference, or record the agreed action first.");
 }
 
 gboolean
@@ -51,7 +51,7 @@ safeguard_action_reject_repeated (GError **error)
 {
   return safeguard_error_set_advised (
       error, SAFEGUARD_ERROR_DUPLICATE_ID, "another action already has this reference",
-      "Use a new reference. To change an owner or a due date, record 'action-changed'.");
+      "Use a new reference. To change an owner or a due date, record a change to the action.");
 }
 
 /* --- events */

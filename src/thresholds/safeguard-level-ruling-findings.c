@@ -61,10 +61,8 @@ find_of_signs (SafeguardLevelRuling *self, const char *code)
 {
   const SafeguardDuties *duties = self->thresholds->duties;
   g_auto (GStrv) signs = safeguard_signs_list (safeguard_duties_peek_signs (duties), self->facts);
-  g_autofree char *ids = g_strjoinv (", ", signs);
   /* A note can hint at harm without naming a sign. */
-  g_autofree char *words = g_strdelimit (
-      g_strdup (signs[0] != NULL ? ids : safeguard_phrase ("note-possible-harm")), "-", ' ');
+  g_autofree char *words = signs[0] != NULL ? safeguard_vocabulary_name_facts (self->thresholds->vocabulary, (const char *const *)signs) : g_strdup (safeguard_phrase ("note-possible-harm"));
   SafeguardDuty *enquiries = safeguard_duties_find (duties, SAFEGUARD_DUTY_ENQUIRIES);
 
   return safeguard_finding_new (code,
@@ -296,8 +294,7 @@ add_decision (SafeguardLevelRuling *self, SafeguardJudgement *judgement, GPtrArr
   SafeguardDuty *duty = safeguard_judgement_find_duty (judgement, self->thresholds);
   const char *level = safeguard_judgement_get_level_name (judgement);
   const char *const *signs = safeguard_judgement_get_signs (judgement);
-  g_autofree char *ids = g_strjoinv (", ", (char **)signs);
-  g_autofree char *words = g_strdelimit (g_strdup (ids), "-", ' ');
+  g_autofree char *words = safeguard_vocabulary_name_facts (self->thresholds->vocabulary, signs);
 
   add (out, safeguard_finding_new (
                 signs[0] == NULL                                    ? "decision-without-sign"

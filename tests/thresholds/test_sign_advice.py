@@ -84,6 +84,10 @@ class SignAdvice(unittest.TestCase):
             self.assertIn('refer', case.shown)
             self.assertNotIn('police', case.add('fgm-reported').result.summary.headline)
 
+    def test_a_finding_names_a_sign_as_the_rules_do(self):
+        findings = {one.code: one.message for one in Case('teacher', child_told=True).result.findings}
+        self.assertIn('disclosure by the child', findings['sign-stands'])
+
     def test_serious_harm_cannot_be_ruled_out(self):
         tasks = Case('teacher', child_seriously_harmed=True).tasks
         self.assertEqual(('refer' in tasks, 'weigh-harm' in tasks), (True, False))

@@ -123,7 +123,8 @@ add_findings (SafeguardResult *result, gboolean takes_new_date, SafeguardSummary
         {
           g_autofree char *notice = g_strconcat (
               safeguard_finding_get_message (safeguard_list_peek (all, i)),
-              can_redate ? " If a later date has been agreed, record 'redated'." : NULL, NULL);
+              can_redate ? " If a later date has been agreed, record the new due date." : NULL,
+              NULL);
 
           safeguard_summary_add_notice (parts, notice);
           break;
