@@ -44,7 +44,7 @@ export async function press(page, name) {
 
 /** A small list does not show when it was exported, so later work is not known without this date. */
 export async function showCaseloadOn(page, day) {
-  await page.getByText('Change the date', {exact: true}).evaluate(summary => summary.closest('details').toggleAttribute('open', true));
+  await page.locator('#day').evaluate(day => day.closest('details')?.toggleAttribute('open', true));
   await page.fill('#day', day);
   await page.getByRole('button', {name: 'Show', exact: true}).click();
 }

@@ -97,7 +97,7 @@ task('a subgroup’s action is on its next agenda until it is completed', () => 
 
   const text = await save(page);
   page = await reopen(await open('', JANUARY), text);
-  assert.match(await page.innerText('.sg-meeting-card'), /Audit ten cases[^]*was due on Mon 4 Jan 2027/);
+  assert.match(await page.innerText('.sg-meeting-card'), /Audit ten cases[^]*overdue since Mon 4 Jan 2027/);
   assert.equal(await page.locator('.sg-checklist').getByText('Audit ten cases').count(), 0);
   assert.match(await agenda(page, '4/2/2027'), /4 February 2027[^]*Audit ten cases/);
   await check('meeting-action');

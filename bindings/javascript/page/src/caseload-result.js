@@ -49,17 +49,21 @@ const files = answer => details('How your files were read',
  */
 function dateControls(answer, another) {
   const today = () => londonTime(new Date()).slice(0, 10);
-  const input = element('input', {class: 'govuk-input govuk-input--width-10', id: 'day', type: 'date', value: answer.to,
-    'aria-describedby': 'day-error'});
+  const needsDate = answer.work_not_known?.needs_export_date === true;
+  // The latest date in the files is only a guess at the date of the export, so it is not offered as the answer.
+  const input = element('input', {class: 'govuk-input govuk-input--width-10', id: 'day', type: 'date', value: needsDate ? '' : answer.to,
+    'aria-describedby': `${needsDate ? 'day-hint ' : ''}day-error`});
   const error = element('p', {id: 'day-error', class: 'govuk-error-message', hidden: true});
-  const group = element('div', {class: 'govuk-form-group'},
-    element('label', {class: 'govuk-label', for: 'day'}, 'Show the position at the end of'), error, input);
+  const group = element('div', {class: 'govuk-form-group'}, ...needsDate
+    ? [element('label', {class: 'govuk-label govuk-label--m', for: 'day'}, 'When were these files exported?'),
+      element('div', {class: 'govuk-hint', id: 'day-hint'}, 'Some work cannot be checked without this date.')]
+    : [element('label', {class: 'govuk-label', for: 'day'}, 'Show the position at the end of')], error, input);
   const submit = async () => {
     const text = !/^\d{4}-/.test(input.value) ? 'Enter a real date, with a day, month and year.'
       : input.value > today() ? 'The date must be today or in the past.' : await another(input.value);
     if (text === null || !input.isConnected)
       return;
-    section.open = true;
+    section.toggleAttribute('open', !needsDate);
     group.classList.add('govuk-form-group--error');
     input.setAttribute('aria-invalid', 'true');
     error.hidden = false;
@@ -67,12 +71,9 @@ function dateControls(answer, another) {
     showErrors([{text, field: 'day'}]);
   };
   input.addEventListener('keydown', event => event.key === 'Enter' && submit());
-  const needsDate = answer.work_not_known?.needs_export_date === true;
-  const section = details('Change the date', group, button('Show', submit));
-  section.open = needsDate;
+  const section = needsDate ? element('div', {}, group, button('Show', submit, true)) : details('Change the date', group, button('Show', submit));
   return element('div', {class: 'sg-screen'},
-    needsDate ? paragraph('When were these files exported? Enter that date below to check this work.') : null,
-    isLongAgo(answer.to) ? button('Show today’s position', () => {
+    isLongAgo(answer.to) && !needsDate ? button('Show today’s position', () => {
       input.value = today();
       submit();
     }) : null, section);
@@ -141,8 +142,8 @@ export function result(answer, acts) {
       ? [element('div', {class: 'sg-note'}, element('p', {class: 'govuk-body'}, leftOut(answer), leading('See the rows', 'faults')))] : [],
     element('p', {class: 'govuk-body sg-onlyprint'}, element('strong', {}, 'This list contains information about children. Keep it secure, and shred it when you have finished.')),
     element('ul', {class: 'sg-big govuk-body'},
-      overdue.length === 0 && answer.work_not_known ? element('li', {}, element('b', {}, count(answer.work_not_known.count)), ' not known')
-        : big(overdue.length, 'overdue', 'list', {before: () => list?.choose(''), isLate: true}),
+      overdue.length === 0 && answer.work_not_known ? null : big(overdue.length, 'overdue', 'list', {before: () => list?.choose(''), isLate: true}),
+      answer.work_not_known ? element('li', {}, element('b', {}, count(answer.work_not_known.count)), ' not known') : null,
       big(soon.length, 'due in the next 10 working days', 'list',
       {before: () => list?.choose('soon')}),
     big(answer.faults, answer.faults === 1 ? 'data error' : 'data errors', 'faults')),

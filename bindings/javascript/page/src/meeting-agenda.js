@@ -8,6 +8,7 @@ import {labelled} from './office/parts.js';
 import {AreaRecord, Rejected} from './records/area-record.js';
 import {fileName} from './records/parts.js';
 import {stepForm} from './records/step-form.js';
+import {keepTyping, markSaved} from './typing.js';
 
 const DATE = 'next-meeting';
 
@@ -29,6 +30,7 @@ export function nextAgendaOf(view) {
     const empty = files.filter(file => file.size === 0).map(file => `Not read: ${file.name} is empty.`);
     showErrors([...overview.dangers, ...empty, ...overview.caveats].map(text => ({text})));
     saveBase64(fileName(['agenda', group], 'docx', tools), docx, DOCX);
+    markSaved(view.answers, DATE);
   }
 
   const form = stepForm({
@@ -38,12 +40,12 @@ export function nextAgendaOf(view) {
     schema: {title, required: [DATE], properties: {[DATE]: {type: 'string', format: 'date', title: 'Date of the next meeting'}}},
     button: 'Save the agenda in Word',
     async apply(_, fields) {
-      const at = String(fields[DATE]).slice(0, 10);
-      if (at <= meetingDate(view) || at < tools.now().slice(0, 10))
+      const at = String(fields[DATE]);
+      if (at.slice(0, 10) <= meetingDate(view) || at < tools.now().slice(0, 10))
         throw rejection(DATE, 'Enter a date after this meeting, and not in the past');
       return (await AreaRecord.create(tools, record.area, record.kind)).add('opened', {body: group, at});
     },
-  }, {record, tools, typed: {}, edited() {}, done: planned => view.run(() => save(planned))});
+  }, {record, tools, done: planned => view.run(() => save(planned))});
   form.ready.catch(tools.fail);
-  return element('div', {class: 'sg-screen'}, details(title, form.node));
+  return element('div', {class: 'sg-screen'}, details(title, keepTyping(view.answers, DATE, form.node)));
 }

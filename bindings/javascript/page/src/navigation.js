@@ -43,10 +43,11 @@ export function visit(address) {
 
 /**
  * Gives a form its own entry, so that Back closes the form and stays on the screen.
+ * @param {() => boolean} mayClose if it returns false, the form stays open
  * @param {() => void} closed
  */
-export function enterForm(closed) {
-  onFormClosed = closed;
+export function enterForm(mayClose, closed) {
+  onFormClosed = () => mayClose() ? closed() : enterForm(mayClose, closed);
   if (!entry().isForm)
     push({previous: current, isForm: true});
 }

@@ -11,6 +11,7 @@ import {Rejected} from '../records/area-record.js';
 
 export const CHILD_FIRST = 'A disagreement never holds up help for the child.';
 
+const SHOW_NEXT = 'Show what happens next';
 const RISK_NOT_KNOWN = 'risk-not-known';
 
 /** @type {Property} */
@@ -84,6 +85,28 @@ async function raise(view, record, {risk, parties = [], ...fields}) {
 }
 
 /**
+ * Returns a form that asks which process applies, or null unless the first form's answers leave that open.
+ * @param {RecordView} view
+ * @param {Fields} given
+ * @returns {Promise<import('../records/types').Form | null>}
+ */
+async function kindForm(view, given) {
+  const isOpen = given.kind === undefined && await raise(view, view.record, given).then(() => false, error => {
+    if (needsKind(error))
+      return true;
+    throw error;
+  });
+  const title = 'Which process applies?';
+  return isOpen ? {
+    title,
+    intro: [reminder(), paragraph('These agencies can use more than one process, depending on what they disagree about.')],
+    schema: {title, required: ['kind'], properties: {kind: view.schemas.raised.properties.kind}},
+    button: SHOW_NEXT,
+    apply: (record, fields) => raise(view, record, {...given, ...fields}),
+  } : null;
+}
+
+/**
  * @param {RecordView} view
  * @returns {Promise<import('../records/types').Form>}
  */
@@ -101,7 +124,8 @@ export async function firstForm(view) {
       parties: {...properties.parties, title: 'Who do they disagree with?'}, at: {...properties.at, title: 'When was it raised?'}, reason}},
     main: ['risk', 'by', 'parties', 'about', ...kind, 'at', 'challenge', 'wanted'],
     values: {at: view.tools.now().slice(0, 10), ...Object.fromEntries(earlier)},
-    button: 'Show what happens next',
+    button: SHOW_NEXT,
+    next: fields => kindForm(view, fields),
     apply: (record, fields) => raise(view, record, fields),
   };
 }

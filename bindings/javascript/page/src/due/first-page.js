@@ -11,10 +11,13 @@ import {showErrors} from '../error-summary.js';
 import {makeField} from '../fields.js';
 import {clicksIn} from '../clicks.js';
 import {AreaRecord, Rejected} from '../records/area-record.js';
+import {lastYearWarning} from '../records/date-warnings.js';
 import {createRecord, RECORD_QUESTIONS} from '../records/new-record.js';
 import {savedFilesField} from '../records/saved-files-field.js';
 import {capitalised} from '../records/step-fields.js';
 import {hasChanged, keepReadersPlace} from '../refresh.js';
+import {hasCase} from '../same-case.js';
+import {finishTyping, markUnsaved} from '../typing.js';
 import {dueDates} from './dates.js';
 import {addEvent, countTimescale} from './events.js';
 
@@ -27,6 +30,7 @@ import {addEvent, countTimescale} from './events.js';
 const ANOTHER = 'another';
 const SINGLE = 'else';
 const IS_WORKER = 'is-social-worker';
+const BUTTON = 'Show the due dates';
 const NOT_CHOSEN = {value: '', label: 'Select an option'};
 
 /**
@@ -81,14 +85,15 @@ export async function firstPage(tools, answers, created) {
   const more = details('More details', ...RECORD_QUESTIONS.map(({id}) => fields[id].node));
   const form = element('form', {class: 'sg-step', novalidate: true, submit(/** @type {Event} */ event) {
     event.preventDefault();
-    document.activeElement?.dispatchEvent(new Event('change'));
+    finishTyping();
     markOutOfDate(progress, true);
     send().finally(() => markOutOfDate(progress, false)).catch(tools.fail);
   }}, ...['event', ANOTHER, 'clock', 'when', IS_WORKER, 'area'].map(id => fields[id].node), more,
-  element('button', {type: 'submit', class: 'govuk-button'}, 'Show the due dates'), progress);
+  element('button', {type: 'submit', class: 'govuk-button'}, BUTTON), progress);
   const clicked = clicksIn(form);
   /** @type {Record<string, string | null>} */
   let errors = {};
+  let questionedDate = '';
 
   const chosenStart = () => choices.starts.find(({type}) => type === (answers.event === ANOTHER ? answers[ANOTHER] : answers.event));
   const chosenTimescale = () => answers.event === SINGLE ? choices.timescales.find(({id}) => id === answers.clock) : undefined;
@@ -108,6 +113,8 @@ export async function firstPage(tools, answers, created) {
   /** @param {string} id @param {string | string[]} value */
   function changed(id, value) {
     answers[id] = value;
+    if (hasCase(answers))
+      markUnsaved(answers);
     // Removing the answer can scroll the page, which would move the button away from a click that has begun.
     clicked().then(() => answer.replaceChildren()).then(show).catch(tools.fail);
   }
@@ -172,6 +179,11 @@ export async function firstPage(tools, answers, created) {
     const missing = start || timescale ? null : chooser === 'clock' ? 'Select a timescale' : 'Select what happened';
     if (missing || !at || areaProblems.length > 0)
       return report({[chooser]: missing, when: at ? null : error ?? 'Enter when it happened'}, areaProblems);
+    const doubt = lastYearWarning(at, tools.now());
+    if (doubt && at !== questionedDate) {
+      questionedDate = at;
+      return report({when: `${doubt} If it is right, select “${BUTTON}” again.`});
+    }
     try {
       return await (start ? startRecord(start, at) : timescale && showTimescale(timescale.id, at));
     } catch (rejected) {

@@ -4,6 +4,7 @@ import {markOutOfDate} from '../busy.js';
 import {button, element, paragraph} from '../elements.js';
 import {showErrors} from '../error-summary.js';
 import {stepForm} from '../records/step-form.js';
+import {discard, keepTyping} from '../typing.js';
 import {remedyFor} from './entries.js';
 import {pastYearEnd, shownYear, statementOf} from './statement.js';
 import {tableOf} from './tables.js';
@@ -63,6 +64,13 @@ export function sharesOf(view) {
   const result = element('div', {}, ...recorded);
   let isEdited = false;
   let latest = record;
+  const name = `${TYPE} ${year}`;
+
+  /** @param {import('../records/area-record.js').AreaRecord} proposed */
+  function add(proposed) {
+    discard(view.answers, [name]);
+    return view.update(proposed, `Recorded: proposed shares for ${year}`);
+  }
 
   /** @param {import('../records/area-record.js').AreaRecord} proposed */
   async function show(proposed) {
@@ -75,7 +83,7 @@ export function sharesOf(view) {
     const isDivided = evaluation.tables.some(table => table.id === 'shares');
     result.replaceChildren(...proposalIn(evaluation), isDivided ? element('div', {class: 'sg-screen'},
       paragraph('To include these shares in the files that you save, add them to the record.'),
-      button('Add these shares to the record', () => view.run(() => view.update(proposed, `Recorded: proposed shares for ${year}`)))) : '');
+      button('Add these shares to the record', () => view.run(() => add(proposed)))) : '');
     result.querySelector('p')?.focus();
   }
 
@@ -86,7 +94,7 @@ export function sharesOf(view) {
     latest = before;
     return proposal.apply(before, fields);
   };
-  const form = stepForm({...proposal, apply}, {record, tools, typed: {}, edited() {}, remedyFor: rejected => remedyFor(rejected, view),
+  const form = stepForm({...proposal, apply}, {record, tools, remedyFor: rejected => remedyFor(rejected, view),
     done: proposed => view.run(() => show(proposed))});
   // The form reports an edit only after a pause, which would leave time to add the old shares.
   form.node.addEventListener('input', () => {
@@ -96,5 +104,5 @@ export function sharesOf(view) {
   form.ready.catch(tools.fail);
   form.node.classList.add('sg-screen');
   return element('div', {id: 'fund-shares', class: 'sg-narrow sg-fund__section'},
-    element('h2', {class: 'govuk-heading-m', id: 'title-shares'}, `Shares for ${year}`), form.node, result);
+    element('h2', {class: 'govuk-heading-m', id: 'title-shares'}, `Shares for ${year}`), keepTyping(view.answers, name, form.node), result);
 }

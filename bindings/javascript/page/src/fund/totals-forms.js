@@ -167,6 +167,22 @@ function enterTotal(view, record, {grid, row, column, year, name, total}) {
 }
 
 /**
+ * The library also knows a row by other names. Rejects a typed name that means a row which the form already has.
+ * @param {AreaRecord} record its last event has the typed name
+ * @param {Year} year
+ * @param {Row} row
+ * @param {Map<string | null, string>} titles of the rows so far, by id. This row is added
+ */
+async function claimRow(record, year, row, titles) {
+  const {statement} = await record.evaluate({'with-statement': true, 'at': year.until});
+  const id = statement.entries.find((/** @type {{event: string}} */ entry) => entry.event === record.events.at(-1)?.id)?.row;
+  if (titles.has(id))
+    throw problem(`This is the same as “${titles.get(id)}”. Enter the amounts there, or use a different name`, row.name);
+  if (id)
+    titles.set(id, row.title);
+}
+
+/**
  * @param {RecordView} view
  * @param {AreaRecord} record
  * @param {Grid} grid
@@ -174,7 +190,10 @@ function enterTotal(view, record, {grid, row, column, year, name, total}) {
  * @param {Fields} fields
  */
 async function enterTotals(view, record, grid, year, fields) {
-  for (const row of rowsOf(view, grid)) {
+  const rows = rowsOf(view, grid);
+  const titles = new Map(rows.map(({id, title}) => [id, title]));
+  titles.delete(null);
+  for (const row of rows) {
     const name = row.id ?? fields[row.name];
     const filled = grid.columns.filter(column => fieldOf(row, column) in fields);
     if (row.id === null && name === undefined && filled.length > 0)
@@ -193,6 +212,8 @@ async function enterTotals(view, record, grid, year, fields) {
         throw error;
       }
     }
+    if (row.id === null && filled.length > 0)
+      await claimRow(record, year, row, titles);
   }
   return record;
 }

@@ -3,6 +3,7 @@
 import {textOf} from '../file-text.js';
 import {MB, ending, refusal} from '../files.js';
 import {capitalised} from '../records/step-fields.js';
+import {CHANGES, discard, markUnsaved} from '../typing.js';
 
 /** @typedef {{line: string, about: string, choice: string}} Answer `about` and `choice` are for people */
 
@@ -53,6 +54,16 @@ function splitLine(line) {
  */
 const topicOf = line => splitLine(line).subject.replace(/ without its rows$/, '');
 
+/** @param {string} name of a file of saved answers. One without a date could be from any day */
+const savedOn = name => /\d{4}-\d\d-\d\d/.exec(name)?.[0];
+
+/**
+ * Returns whether one file of saved answers is known to be newer than another.
+ * @param {string} name
+ * @param {string} other
+ */
+const isNewer = (name, other) => String(savedOn(name) ?? '') > String(savedOn(other) ?? '9');
+
 class Office {
   /** @type {File[]} */
   records = [];
@@ -78,13 +89,6 @@ class Office {
    * @type {string[]}
    */
   skipped = [];
-  /**
-   * What is selected but not yet used, so that another button does not clear it: each question's line, and each label's.
-   * @type {Map<string, string>}
-   */
-  selected = new Map();
-  /** Whether an answer was given or withdrawn after the answers were last saved. */
-  hasNewAnswers = false;
   /** @type {string | null} the area of the partnership, once it has been chosen or used */
   area = null;
   /** The choices on the two screens. An empty date means today. */
@@ -125,12 +129,38 @@ class Office {
   }
 
   /**
+   * Returns the lines of the saved answers, apart from those that a newer file replaces.
+   * A line is in doubt if another file gives a different answer, and neither is known to be newer.
+   */
+  #savedLines() {
+    const all = [...this.savedAnswers].flatMap(([name, text]) => text.trimEnd().split('\n').map(line => ({name, line, ...splitLine(line)})));
+    // Within one file, the last line counts.
+    /** @type {Map<string, Map<string, string>>} each file's choice, by subject */
+    const choices = new Map();
+    for (const {name, subject, choice} of all.filter(one => one.subject !== ''))
+      choices.set(subject, (choices.get(subject) ?? new Map()).set(name, choice.toLowerCase()));
+    return all.flatMap(one => {
+      const given = [...choices.get(one.subject) ?? []];
+      const latest = new Map(given.filter(([name]) => !given.some(([other]) => isNewer(other, name))));
+      return given.length === 0 || latest.has(one.name) ? {...one, isInDoubt: new Set(latest.values()).size > 1} : [];
+    });
+  }
+
+  /** Returns a sentence for each question that the saved files answer differently, until it is answered again. */
+  conflicts() {
+    const answered = new Set(this.answers.map(({line}) => splitLine(line).subject));
+    const lines = this.#savedLines().filter(({subject, isInDoubt}) => isInDoubt && !answered.has(subject));
+    return [...new Map(lines.map(({subject, about}) => [subject, about]))].map(([subject, about]) => `${capitalised(about)}: ${
+      lines.filter(one => one.subject === subject).map(({name, choice}) => `“${name}” says ${choice}`).join(', and ')}.`);
+  }
+
+  /**
    * Returns the answers that count, whether they were saved or are new. A saved one has only the words of its line.
    * @returns {Answer[]}
    */
   allAnswers() {
-    const saved = [...this.savedAnswers.values()].flatMap(text => text.split('\n')).map(line => ({line, ...splitLine(line)}))
-      .filter(({subject}) => subject !== '').map(({line, about, choice}) => ({line, about: `${capitalised(about)}:`, choice}));
+    const saved = this.#savedLines().filter(({subject, isInDoubt}) => subject !== '' && !isInDoubt)
+      .map(({line, about, choice}) => ({line, about: `${capitalised(about)}:`, choice}));
     return [...new Map([...saved, ...this.answers].map(answer => [splitLine(answer.line).subject, answer])).values()];
   }
 
@@ -148,21 +178,26 @@ class Office {
     for (const [name, text] of this.savedAnswers)
       this.savedAnswers.set(name, text.split('\n').filter(isOther).join('\n'));
     this.answers = this.answers.filter(other => isOther(other.line));
-    this.hasNewAnswers = true;
+    if (this.answers.length + this.savedAnswers.size > 0)
+      markUnsaved(this);
+    else
+      discard(this, [CHANGES]);
   }
 
-  hasUnsavedAnswers() {
-    return this.hasNewAnswers && this.answers.length + this.savedAnswers.size > 0;
+  /** @param {Answer} answer */
+  answer(answer) {
+    this.answers.push(answer);
+    markUnsaved(this);
   }
 
   close() {
     Object.assign(this, new Office());
+    discard(this);
   }
 
   /** Returns the saved answers and then the new ones, because later lines take priority. */
   answersText() {
-    const parts = [...this.savedAnswers.values(), ...this.answers.map(answer => answer.line)];
-    return parts.map(part => `${part.trimEnd()}\n`).join('');
+    return [...this.#savedLines().filter(one => !one.isInDoubt), ...this.answers].map(({line}) => `${line.trimEnd()}\n`).join('');
   }
 
   /** Returns the files for a request, apart from the returns. */

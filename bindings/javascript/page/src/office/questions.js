@@ -3,7 +3,9 @@
 import {choice} from '../choice.js';
 import {button, details, element, paragraph} from '../elements.js';
 import {saveFile} from '../record.js';
+import {CHANGES, discard, isUnsaved, keepTyping, markSaved} from '../typing.js';
 import {office} from './office.js';
+import {bullets} from './parts.js';
 import {capitalised} from '../records/step-fields.js';
 
 /** @typedef {import('../../../../node/index').YearQuestion} Question */
@@ -13,12 +15,6 @@ const MAX_RADIOS = 7;
 
 /** @param {Question} question */
 const describe = ({place, asks}) => place ? `${place}: ${asks}` : asks;
-
-/**
- * Returns the position of the choice that is selected, or -1.
- * @param {Question} question
- */
-const positionChosen = question => question.lines.indexOf(office.selected.get(describe(question)) ?? '');
 
 /** @param {Question} question */
 function hintOf({place, samples, headings}) {
@@ -30,18 +26,16 @@ function hintOf({place, samples, headings}) {
 /**
  * @param {Question} question
  * @param {string} id
+ * @param {(position: string) => void} changed gets the position of the choice, or an empty string
  */
-function questionField(question, id) {
-  const position = String(positionChosen(question));
-  /** @param {string} chosen the position of the choice, or an empty string */
-  const changed = chosen => office.selected.set(describe(question), chosen === '' ? '' : question.lines[Number(chosen)]);
+function questionField(question, id, changed) {
   const options = question.choices.map((label, position) => ({value: String(position), label: capitalised(label)}));
   const hint = hintOf(question);
   if (options.length <= MAX_RADIOS)
-    return element('div', {class: 'govuk-form-group'}, choice({id, ask: question.asks, hint, options}, position, changed, 's'));
+    return element('div', {class: 'govuk-form-group'}, choice({id, ask: question.asks, hint, options}, '', changed, 's'));
   /** @type {HTMLSelectElement} */
   const select = element('select', {class: 'govuk-select', id, 'aria-describedby': `${id}-hint`, change: () => changed(select.value)},
-    ...[{value: '', label: 'Not known'}, ...options].map(({value, label}) => element('option', {value, selected: value === position}, label)));
+    ...[{value: '', label: 'Not known'}, ...options].map(({value, label}) => element('option', {value}, label)));
   return element('div', {class: 'govuk-form-group'}, element('label', {class: 'govuk-label govuk-label--s', for: id}, question.asks),
     element('div', {class: 'govuk-hint', id: `${id}-hint`}, hint), select);
 }
@@ -58,17 +52,19 @@ export function questionsForm(questions, effect, changed) {
   const rank = (/** @type {Question} */ question) => office.skipped.lastIndexOf(describe(question));
   const asked = [...questions].sort((a, b) => rank(a) - rank(b)).slice(0, QUESTIONS_PER_ROUND);
   const later = questions.length - asked.length;
+  const chosen = asked.map(() => '');
+  const fields = asked.map((question, index) => keepTyping(office, describe(question), questionField(question, `question-${index}`, position => {
+    chosen[index] = position;
+  })));
   const submit = () => {
-    const chosen = asked.map(positionChosen);
     for (const [index, question] of asked.entries()) {
-      const position = chosen[index];
-      office.selected.delete(describe(question));
-      if (position < 0)
+      const position = Number(chosen[index]);
+      if (chosen[index] === '')
         office.skipped.push(describe(question));
       else
-        office.answers.push({line: question.lines[position], about: describe(question), choice: capitalised(question.choices[position])});
+        office.answer({line: question.lines[position], about: describe(question), choice: capitalised(question.choices[position])});
     }
-    office.hasNewAnswers ||= chosen.some(position => position >= 0);
+    discard(office, asked.map(describe));
     changed();
   };
   return element('section', {class: 'sg-office__questions sg-screen', 'aria-labelledby': 'questions'},
@@ -76,8 +72,15 @@ export function questionsForm(questions, effect, changed) {
       `Answer ${asked.length === 1 ? '1 question' : `${asked.length} questions`} about your files`),
     paragraph(`${effect} Skip any question that you cannot answer.`
       + `${later > 0 ? ` There ${later === 1 ? 'is 1 more question' : `are ${later} more questions`} after these.` : ''}`),
-    ...asked.map((question, index) => questionField(question, `question-${index}`)),
+    ...fields,
     button('Use these answers', submit, true));
+}
+
+/** Says which saved answers are not used because their files disagree, or returns null. */
+export function conflictingAnswers() {
+  const conflicts = office.conflicts();
+  return conflicts.length === 0 ? null : element('div', {class: 'sg-note', id: 'conflicting-answers'},
+    paragraph('Your files of saved answers disagree, so these answers are not used. Answer again, or remove the older file.'), bullets(conflicts));
 }
 
 /**
@@ -86,7 +89,7 @@ export function questionsForm(questions, effect, changed) {
  */
 export function givenAnswers(today, changed) {
   const answers = office.allAnswers();
-  if (answers.length === 0 && !office.hasUnsavedAnswers())
+  if (answers.length === 0 && !isUnsaved(office, [CHANGES]))
     return null;
   const rows = answers.map(answer => element('li', {}, element('span', {}, `${answer.about} `, element('strong', {}, answer.choice)),
     element('button', {type: 'button', class: 'sg-link', 'aria-label': `Change your answer to: ${answer.about}`, click: () => {
@@ -99,6 +102,6 @@ export function givenAnswers(today, changed) {
       element('ul', {class: 'govuk-list sg-office__rows'}, ...rows)),
     button('Save your answers', () => {
       saveFile(`safeguard-year-${today}.txt`, office.answersText(), 'text/plain');
-      office.hasNewAnswers = false;
+      markSaved(office);
     }));
 }

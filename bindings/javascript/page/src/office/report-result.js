@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // What the yearly report still needs, and what to check before it is published.
 import {button, details, element, paragraph} from '../elements.js';
+import {discard, keepTyping} from '../typing.js';
 import {office} from './office.js';
 import {bullets, subheading} from './parts.js';
 import {capitalised} from '../records/step-fields.js';
@@ -32,13 +33,11 @@ export function missingSections({missing}) {
  * @param {() => void} changed
  */
 export function approvals(labels, changed) {
-  const boxes = labels.map(({approve_with: line}, index) => element('input', {class: 'govuk-checkboxes__input', id: `label-${index}`,
-    type: 'checkbox', checked: office.selected.has(line), change: () => office.selected.delete(line) || office.selected.set(line, line)}));
+  const boxes = labels.map((_, index) => element('input', {class: 'govuk-checkboxes__input', id: `label-${index}`, type: 'checkbox'}));
   const approve = () => {
-    office.answers.push(...labels.filter((_, index) => boxes[index].checked)
-      .map(label => ({line: label.approve_with, about: `Publish “${label.text}”?`, choice: 'Yes'})));
-    office.hasNewAnswers ||= boxes.some(box => box.checked);
-    labels.forEach(label => office.selected.delete(label.approve_with));
+    for (const label of labels.filter((_, index) => boxes[index].checked))
+      office.answer({line: label.approve_with, about: `Publish “${label.text}”?`, choice: 'Yes'});
+    discard(office, labels.map(label => label.approve_with));
     changed();
   };
   return details(`Approve ${labels.length === 1 ? '1 label' : `${labels.length} labels`} for publication`,
@@ -46,9 +45,9 @@ export function approvals(labels, changed) {
       element('legend', {class: 'govuk-fieldset__legend govuk-fieldset__legend--s'}, 'Which of these are safe to publish?'),
       element('div', {class: 'govuk-hint', id: 'labels-hint'},
         'Do not select anything that could identify a child or family. Anything that you do not select is counted under “Other” or left out.'),
-      element('div', {class: 'govuk-checkboxes govuk-checkboxes--small'}, ...labels.map((label, index) =>
+      element('div', {class: 'govuk-checkboxes govuk-checkboxes--small'}, ...labels.map((label, index) => keepTyping(office, label.approve_with,
         element('div', {class: 'govuk-checkboxes__item'}, boxes[index],
-          element('label', {class: 'govuk-label govuk-checkboxes__label', for: boxes[index].id}, label.text))))),
+          element('label', {class: 'govuk-label govuk-checkboxes__label', for: boxes[index].id}, label.text)))))),
     button('Approve the selected labels', approve));
 }
 

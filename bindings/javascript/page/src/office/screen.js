@@ -8,6 +8,7 @@ import {makeField} from '../fields.js';
 import {describeError} from '../files.js';
 import {keepReadersPlace} from '../refresh.js';
 import {rulesInUse} from '../rules/in-use.js';
+import {mayDiscard} from '../typing.js';
 import {filesPanel} from './files-panel.js';
 import {office} from './office.js';
 import {capitalised} from '../records/step-fields.js';
@@ -54,12 +55,16 @@ export function areaField(tools, changed) {
 
 /**
  * @param {import('../types').Tools} tools
- * @param {(screen: {refresh(focus?: boolean): void, add(files: File[], areReturns?: boolean): void, showError(error: any): void}) => View} makeView
+ * @param {(screen: {refresh(focus?: boolean): void, add(files: File[], areReturns?: boolean): void, showError(error: any): void,
+ *   latest(): Promise<any>}) => View} makeView
  */
 export function officeScreen(tools, makeView) {
   // Only the latest request is shown.
   let requests = 0;
-  let hasAnswer = false;
+  /** @type {any} */
+  let shown = null;
+  // The answers that it allows for.
+  let shownAnswers = '';
   let isOpen = false;
   // The date on which the answer was worked out.
   let date = '';
@@ -72,7 +77,7 @@ export function officeScreen(tools, makeView) {
   const add = (files, areReturns) => {
     open(files, areReturns).catch(tools.fail);
   };
-  const view = makeView({refresh, add, showError: error => showProblems([{text: describeProblem(error)}], true)});
+  const view = makeView({refresh, add, latest, showError: error => showProblems([{text: describeProblem(error)}], true)});
   const heading = element('h1', {class: 'govuk-heading-l', tabindex: -1}, view.title);
   const reading = element('div', {hidden: true}, element('p', {class: 'govuk-body', role: 'status'}, 'Reading your files.'), button('Stop and close the files', closeFiles));
   const privacy = paragraph('Your files stay on this computer. This page does not send them anywhere or change them.', 'sg-note');
@@ -88,7 +93,7 @@ export function officeScreen(tools, makeView) {
   /** @param {any} answer is null if there is none */
   function show(answer) {
     const isEmpty = office.records.length === 0;
-    hasAnswer = answer !== null;
+    shown = answer;
     heading.textContent = view.show(answer) ?? view.title;
     view.introduction.hidden = privacy.hidden = !isEmpty;
     view.node.hidden = isEmpty;
@@ -98,7 +103,7 @@ export function officeScreen(tools, makeView) {
   }
 
   function closeFiles() {
-    if (office.hasUnsavedAnswers() && !confirm('You have not saved your answers about these files. Are you sure you want to close them?'))
+    if (!mayDiscard(office, undefined, 'You have not saved your answers about these files. Are you sure you want to close them?'))
       return;
     office.close();
     view.makeFields();
@@ -114,13 +119,14 @@ export function officeScreen(tools, makeView) {
   async function update(refusals, focus, isNewDate = false) {
     const request = ++requests;
     const asked = today();
+    const answers = office.answersText();
     const problems = refusals.map(text => ({text, field: 'files'}));
     /** @type {any} */
     let answer = null;
     if (office.records.length > 0) {
       office.area = officeArea(tools);
       files.update();
-      if (hasAnswer) {
+      if (shown) {
         markOutOfDate(node, true);
       } else {
         node.setAttribute('aria-busy', 'true');
@@ -142,6 +148,7 @@ export function officeScreen(tools, makeView) {
     else
       draw();
     date = asked;
+    shownAnswers = answers;
     if (answer?.error) {
       files.expand();
       problems.push({text: describeProblem(answer.error), field: view.markField?.(answer.error) ?? 'files'});
@@ -173,6 +180,13 @@ export function officeScreen(tools, makeView) {
     await update(refusals, true);
   }
 
+  /** Returns the library's answer once it allows for every total that has been typed, or null if there is none. */
+  async function latest() {
+    while (isOpen && shown && shownAnswers !== office.answersText())
+      await update([], false);
+    return isOpen ? shown : null;
+  }
+
   /** The other screen may have changed the files, the answers or the area. */
   function enter() {
     isOpen = true;
@@ -182,11 +196,11 @@ export function officeScreen(tools, makeView) {
   }
 
   async function followDate() {
-    if (hasAnswer && date !== today() && !node.hasAttribute('aria-busy'))
+    if (shown && date !== today() && !node.hasAttribute('aria-busy'))
       await update([], false, true);
   }
 
-  const answeredAt = () => hasAnswer ? date : undefined;
+  const answeredAt = () => shown ? date : undefined;
 
   return {node, title: view.title, ready: Promise.resolve(), open, enter, refresh: followDate, answeredAt, close() {
     isOpen = false;

@@ -23,7 +23,8 @@ function totalField({subject, asks, difference}, id) {
       const amount = input.value.replaceAll('=', '').trim();
       const answer = {line: `${subject} = ${amount}`, about: asks, choice: amount};
       office.withdraw(answer.line);
-      office.answers.push(...amount === '' ? [] : [answer]);
+      if (amount !== '')
+        office.answer(answer);
     }});
   return element('div', {class: `govuk-form-group${problem ? ' govuk-form-group--error' : ''}`},
     element('label', {class: 'govuk-label govuk-label--s', for: id}, `${asks} (£)`),

@@ -5,6 +5,7 @@ import {markOutOfDate} from '../busy.js';
 import {button, details, element} from '../elements.js';
 import {showErrors} from '../error-summary.js';
 import {makeField} from '../fields.js';
+import {keepTyping} from '../typing.js';
 import {Rejected} from './area-record.js';
 import {reasonOf} from './step-form.js';
 
@@ -36,7 +37,7 @@ export function changeArea({tools, record, answers, update}, label) {
     }
   }
 
-  return details('Change the area', field.node, button('Use this area', () => {
+  return details('Change the area', keepTyping(answers, 'area', field.node), button('Use this area', () => {
     markOutOfDate(progress, true);
     move().finally(() => markOutOfDate(progress, false)).catch(tools.fail);
   }), progress);

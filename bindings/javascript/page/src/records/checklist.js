@@ -25,11 +25,11 @@ const FOLDED = [['Advice', ['advice']], ['Later steps', ['later']], ['Steps that
 /** @param {ChecklistItem} item */
 export const isOpen = item => item.state === 'due' || item.state === 'overdue';
 
-/** @param {ChecklistItem} item */
-export const isUrgent = item => URGENT.includes(item.urgency);
+/** @param {{urgency?: string}} item */
+export const isUrgent = item => URGENT.includes(item.urgency ?? '');
 
 /** @param {ChecklistItem} item */
-export const canRecord = item => item.act !== null && !['done', 'not-needed'].includes(item.state);
+export const canRecord = item => (item.act !== null || item.corrects !== undefined) && !['done', 'not-needed'].includes(item.state);
 
 /**
  * Opens the form that completes an item. It does not ask what the item already says, such as which agency replied.
@@ -51,13 +51,15 @@ const stateInWords = ({state, urgency}) => state === 'due' && URGENT.includes(ur
 export const stateTag = (item, words = stateInWords(item)) => element('span', {class: `sg-tag sg-tag--${item.state}`}, words);
 
 /**
- * Returns when an item was done, or its date in bold.
+ * Returns when an item was done, or when it is due. A deadline stands out, and a suggested date does not.
  * @param {ChecklistItem} item
  */
 export function dateOf({state, done, due, suggested}) {
   if (done)
     return element('span', {}, dayInWords(done, 'short'), due && !suggested ? ` (due ${dayInWords(due, 'short')})` : '');
-  return due && state !== 'not-needed' ? element('span', {}, suggested ? 'Suggested date: ' : 'Due ', element('strong', {}, dayInWords(due, 'short'))) : null;
+  if (!due || state === 'not-needed')
+    return null;
+  return suggested ? element('span', {}, `Suggested date: ${dayInWords(due, 'short')}`) : element('strong', {class: 'sg-deadline'}, `Due ${dayInWords(due, 'short')}`);
 }
 
 /**
@@ -79,12 +81,23 @@ export const outcomesOf = (view, item) => (view.evaluation.outcomes?.[item.id] ?
   .map(({name, ...own}) => ({...item, ...own, outcome: name}));
 
 /**
+ * Returns the ways to answer a task that asks about an entry. A tick is one of the answers, so its button says which.
+ * @param {RecordView} view
+ * @param {ChecklistItem} item
+ * @param {OpenItem} open
+ */
+export const answersTo = (view, item, open) => [{label: item.act ? 'Correct the entry' : 'Answer this', press: () => view.answerTask(item)},
+  ...item.act ? [{label: item.done_label, press: () => open(item)}] : []];
+
+/**
  * Returns the button that records an item, or one for each way in which it can turn out.
  * @param {RecordView} view
  * @param {ChecklistItem} item
  * @param {OpenItem} open
  */
 export function itemButtons(view, item, open) {
+  if (item.corrects && canRecord(item))
+    return answersTo(view, item, open).map(({label, press}) => itemButton(label, item.name, press));
   const choices = outcomesOf(view, item).map(one => itemButton(String(one.outcome), item.name, () => open(one)));
   return choices.length === 0 && canRecord(item) ? [itemButton('Record', item.name, () => open(item))] : choices;
 }
@@ -95,7 +108,7 @@ export const stateLine = item => element('span', {class: 'sg-checklist__state'},
 /** @param {RecordView} view @param {ChecklistItem} item @param {RowOptions} options */
 function row(view, item, {open, timescaleOf}) {
   const buttons = itemButtons(view, item, open);
-  const hasChoices = outcomesOf(view, item).length > 0;
+  const hasChoices = buttons.length > 1 || outcomesOf(view, item).length > 0;
   const {contact, by} = view.evaluation.summary.steps.find(step => step.checklist_id === item.id) ?? {};
   return element('li', {},
     element('div', {}, element('span', {class: 'sg-typed'}, item.state === 'done' ? item.done_label : item.to_do_label),

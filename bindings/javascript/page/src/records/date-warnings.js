@@ -1,10 +1,26 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // The library accepts an event whose date is out of order, and gives a finding. A form shows it while a typo is easy to correct.
+import {dayInWords} from '../days.js';
 import {Rejected} from './area-record.js';
 
 /** @typedef {import('./area-record.js').AreaRecord} AreaRecord */
 
 const CODES = ['event-before-start', 'event-before-stage'];
+const DAY_MS = 24 * 60 * 60 * 1000;
+const YEAR_DAYS = 365;
+// The library allows the same time for an event to be entered.
+const MAX_DAYS_TO_ENTER = 60;
+
+/**
+ * Returns a warning if a date would be recent with the next year's number, or otherwise null.
+ * The library finds this typo by comparing entries, so it cannot find it in the first one.
+ * @param {import('./types').Value | null | undefined} at
+ * @param {string} now
+ */
+export function lastYearWarning(at, now) {
+  const age = (Date.parse(now.slice(0, 10)) - Date.parse(String(at).slice(0, 10))) / DAY_MS;
+  return age >= YEAR_DAYS && age <= YEAR_DAYS + MAX_DAYS_TO_ENTER ? `${dayInWords(String(at))} was at least a year ago. Check the year.` : null;
+}
 
 /** @param {AreaRecord} record */
 async function warningsOf(record) {

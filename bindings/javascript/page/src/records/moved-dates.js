@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // Notices when a word such as "today" no longer means the date that it meant when it was typed in a form.
 
-/** @typedef {import('../types').Answers} Answers */
+/** @typedef {import('./types').Form} Form */
+/** @typedef {import('./step-fields.js').Typed} Typed */
 /** @typedef {import('./step-fields.js').Reading} Reading */
 
 /**
- * What each date first meant, by field. It is kept with the typed answers, so it lasts through a visit to another screen.
- * @type {WeakMap<Answers, Map<string, {text: Answers[string], reading: Reading}>>}
+ * What each date first meant, by its field and text. It is kept with the form, so it lasts through a visit to another screen.
+ * @type {WeakMap<Form, Map<string, Reading>>}
  */
 const firstReadings = new WeakMap();
 
@@ -15,32 +16,30 @@ const dayOf = ({value}) => String(value).slice(0, 10);
 
 /**
  * Remembers the first valid reading of the text in a date field.
- * @param {Answers} typed
+ * @param {Form} form
  * @param {string} name
- * @param {Answers[string]} text
+ * @param {Typed} text
  * @param {Reading} reading
  */
-export function rememberDate(typed, name, text, reading) {
-  const known = firstReadings.get(typed) ?? new Map();
-  firstReadings.set(typed, known);
-  if (known.get(name)?.text !== text)
-    known.delete(name);
-  if (!known.has(name) && reading.value !== undefined)
-    known.set(name, {text, reading});
+export function rememberDate(form, name, text, reading) {
+  const known = firstReadings.get(form) ?? new Map();
+  firstReadings.set(form, known);
+  if (!known.has(`${name} ${text}`) && reading.value !== undefined)
+    known.set(`${name} ${text}`, reading);
 }
 
 /**
  * Returns a warning with both dates if a field's date has moved, or otherwise null. Each move is reported only once.
- * @param {Answers} typed
+ * @param {Form} form
  * @param {string} name
+ * @param {Typed} text
  * @param {Reading} reading
  * @param {string} label of the button that sends the form
  */
-export function takeMovedDateWarning(typed, name, reading, label) {
-  const first = firstReadings.get(typed)?.get(name);
-  if (!first || reading.value === undefined || dayOf(first.reading) === dayOf(reading))
+export function takeMovedDateWarning(form, name, text, reading, label) {
+  const first = firstReadings.get(form)?.get(`${name} ${text}`);
+  if (!first || reading.value === undefined || dayOf(first) === dayOf(reading))
     return null;
-  const warning = `This meant ${first.reading.note}, but now means ${reading.note}. Change it, or select “${label}” again.`;
-  first.reading = reading;
-  return warning;
+  firstReadings.get(form)?.set(`${name} ${text}`, reading);
+  return `This meant ${first.note}, but now means ${reading.note}. Change it, or select “${label}” again.`;
 }

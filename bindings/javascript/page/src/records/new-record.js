@@ -7,6 +7,8 @@ import {cleanText} from '../danger.js';
 import {details, element, paragraph} from '../elements.js';
 import {showErrors} from '../error-summary.js';
 import {makeField} from '../fields.js';
+import {hasCase} from '../same-case.js';
+import {finishTyping, markUnsaved} from '../typing.js';
 import {AreaRecord, Rejected} from './area-record.js';
 import {defaultReference} from './reference.js';
 import {savedFilesField} from './saved-files-field.js';
@@ -54,6 +56,8 @@ export function newRecordForm(screen, tools, answers, created) {
   ];
   const fields = questions.map(question => makeField(question, answers, (id, value) => {
     answers[id] = value;
+    if (hasCase(answers))
+      markUnsaved(answers);
   }));
   const progress = element('div', {});
 
@@ -77,7 +81,7 @@ export function newRecordForm(screen, tools, answers, created) {
   return element('div', {class: 'sg-narrow'}, ...(screen.intro ?? []).map(text => paragraph(text)),
     element('form', {novalidate: true, submit(/** @type {Event} */ event) {
       event.preventDefault();
-      document.activeElement?.dispatchEvent(new Event('change'));
+      finishTyping();
       markOutOfDate(progress, true);
       create().finally(() => markOutOfDate(progress, false)).catch(tools.fail);
     }}, ...fields.map(field => field.node), element('button', {type: 'submit', class: 'govuk-button'}, 'Continue'), progress),

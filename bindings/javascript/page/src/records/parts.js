@@ -4,6 +4,7 @@ import {button, element, paragraph} from '../elements.js';
 import {DOCX, saveBase64} from '../files.js';
 import {saveFile} from '../record.js';
 import {textToSave} from '../rules/saved-with.js';
+import {markSaved} from '../typing.js';
 import {Rejected} from './area-record.js';
 
 /** @typedef {import('./types').RecordView} RecordView */
@@ -20,12 +21,26 @@ export function fileName(parts, ending, tools) {
   return `${name.includes(today) ? name : `${name}-${today}`}.${ending}`;
 }
 
+/** @type {WeakMap<import('../types').Answers, string>} */
+const savedTexts = new WeakMap();
+
 /**
  * Saves a record in the format that every program with the library reads.
  * @param {import('./area-record.js').AreaRecord} record
+ * @param {import('../types').Answers} answers of the record's screen
  * @param {import('../types').Tools} tools
  */
-export const saveRecord = (record, tools) => saveFile(fileName([record.kind, record.id], 'json', tools), `${textToSave(record)}\n`, 'application/json');
+export function saveRecord(record, answers, tools) {
+  saveFile(fileName([record.kind, record.id], 'json', tools), `${textToSave(record)}\n`, 'application/json');
+  savedTexts.set(answers, record.text);
+  markSaved(answers);
+}
+
+/**
+ * Returns the text of the record as it was last saved from these answers, if it was.
+ * @param {import('../types').Answers} answers
+ */
+export const lastSaved = answers => savedTexts.get(answers);
 
 /**
  * Asks the library for one list of what is due.

@@ -7,14 +7,14 @@ import {clicksIn} from '../clicks.js';
 import {cleanText, dangerIn, mostCertain} from '../danger.js';
 import {button, details, element, paragraph} from '../elements.js';
 import {showErrors} from '../error-summary.js';
-import {isUnsaved, mayDelete, unsaved} from '../unsaved.js';
 import {enterAnswer, enterForm, goBack} from '../navigation.js';
 import {asText, basedOn, copy} from '../record.js';
 import {hasChanged, keepReadersPlace} from '../refresh.js';
 import {missingRulesNote} from '../rules/saved-with.js';
+import {CHANGES, discard, isUnsaved, keepTyping, markUnsaved, mayDiscard, typedText} from '../typing.js';
 import {AreaRecord, Rejected} from './area-record.js';
 import {changeArea} from './change-area.js';
-import {describeEvent, eventTitle, historyOf, keepingEntries} from './history.js';
+import {answerTask, historyOf, keepingEntries, sharedEntries} from './history.js';
 import {authorField, newRecordForm} from './new-record.js';
 import {withAllNoteNames, withNoteNames} from './note-names.js';
 import {calendarButton, saveRecord} from './parts.js';
@@ -22,7 +22,8 @@ import {MARK_DONE, STEP_DONE, doneLabel, statusLine, withStepNames} from './prog
 import {forgetReference} from './reference.js';
 import {usualSections} from './sections.js';
 import {capitalised} from './step-fields.js';
-import {initialAnswers, stepForm} from './step-form.js';
+import {stepForm} from './step-form.js';
+import {withdrawalRows} from './withdrawn.js';
 
 /** @typedef {import('../types').Answers} Answers */
 /** @typedef {import('../types').Tools} Tools */
@@ -32,25 +33,13 @@ import {initialAnswers, stepForm} from './step-form.js';
 
 // The library dates these from the moment when they are entered, so that the latest one counts.
 const UNDATED = ['facts', 'note', 'note-reviewed'];
-const NOT_ADDED = 'What you entered has not been added to the record. Are you sure you want to go back and delete it?';
+const NOT_ADDED = 'What you entered has not been added to the record. Are you sure you want to delete it?';
 
 /**
- * The form that is open on a record. It is shown again after a visit to another screen.
- * @type {WeakMap<Answers, {form: Form, typed: Answers, isFollowUp: boolean}>}
+ * The form that is open on a record, after any forms that led to it. It is shown again after a visit to another screen.
+ * @type {WeakMap<Answers, Form[]>}
  */
-const drafts = new WeakMap();
-
-/**
- * Returns whether closing a form would lose something that was entered in it, or in the form before it.
- * @param {NonNullable<ReturnType<typeof drafts.get>>} draft
- */
-function hasEntries({form, typed, isFollowUp}) {
-  // The last words that were typed have not been reported yet.
-  if (document.activeElement?.matches('textarea, input[type=text]'))
-    document.activeElement.dispatchEvent(new Event('change'));
-  const initial = initialAnswers(form);
-  return isFollowUp || Object.keys(typed).some(name => String(typed[name]).trim() !== String(initial[name] ?? '').trim());
-}
+const openForms = new WeakMap();
 
 /** @param {Tools} tools @param {Answers} answers */
 export const loadRecord = (tools, answers) => AreaRecord.load(tools, JSON.parse(String(answers.record)).area, String(answers.record));
@@ -105,7 +94,7 @@ function keepingPlace(id, replace) {
 function show(screen, tools, answers, earlier) {
   const heading = element('h1', {class: 'govuk-heading-l', tabindex: -1}, screen.title);
   const startAgain = () => button('Start again', () => {
-    if (mayDelete(answers))
+    if (mayDiscard(answers))
       tools.startAgain();
   });
   const again = element('div', {class: 'sg-buttons'});
@@ -115,10 +104,8 @@ function show(screen, tools, answers, earlier) {
   let openedForm = null;
   let latest = 0;
   let confirmation = '';
-  let isFormSent = false;
   /** @type {((view: RecordView) => Form | null) | undefined} from the form that was just sent */
   let followUp;
-  let wasUnsaved = isUnsaved(answers);
   let edits = Promise.resolve();
   /** @type {string | null} the control whose change is being shown */
   let editedId = null;
@@ -159,10 +146,8 @@ function show(screen, tools, answers, earlier) {
   function store(record, text = '') {
     answers.record = record.text;
     confirmation = text;
-    drafts.delete(answers);
-    wasUnsaved = record.revision > 0;
-    if (wasUnsaved)
-      unsaved.add(answers);
+    if (record.revision > 0)
+      markUnsaved(answers);
   }
 
   /** @type {RecordView['run']} */
@@ -191,53 +176,60 @@ function show(screen, tools, answers, earlier) {
     }));
   }
 
-  /** @param {RecordView} view @param {Form} form @param {boolean} [isFollowUp] whether it continues another form */
-  function showForm(view, form, isFollowUp = false) {
-    const draft = drafts.get(answers)?.form === form ? drafts.get(answers) : null;
-    const current = draft ?? {form, typed: initialAnswers(form), isFollowUp};
-    let isCancelled = false;
+  const mayCloseForms = () => mayDiscard(answers, openForms.get(answers) ?? [], NOT_ADDED);
+
+  function closeForms() {
+    openedForm?.close();
+    discard(answers, openForms.get(answers) ?? []);
+    openForms.delete(answers);
+  }
+
+  /** @param {RecordView} view @param {Form} form */
+  function openForm(view, form) {
+    if (!mayCloseForms())
+      return;
+    closeForms();
+    showForm(view, [form]);
+  }
+
+  /** @param {RecordView} view @param {Form[]} forms the last one is shown */
+  function showForm(view, forms) {
+    const form = forms[forms.length - 1];
     const isFirst = view.record.revision === 0;
     const danger = dangerIn(view.evaluation);
-    drafts.set(answers, current);
-    isFormSent = false;
+    const isOpen = () => openForms.get(answers) === forms;
+    let isSent = false;
+    const leave = () => {
+      closeForms();
+      markOutOfDate(page, true);
+      goBack();
+    };
+    openForms.set(answers, forms);
     openedForm?.close();
     const opened = openedForm = stepForm(form, {
-      record: view.record, tools, typed: current.typed, agencyGroups: view.agencyGroups,
-      edited: () => drafts.get(answers) === current && unsaved.add(answers),
+      record: view.record, tools, agencyGroups: view.agencyGroups, checksYear: isFirst && !screen.hasEarlierYears,
       dangerFound: screen.isAboutChild || screen.checksDanger ? found => tools.showDanger(mostCertain([danger, found])) : undefined,
       remedyFor: rejected => screen.remedyFor?.(rejected, view),
-      open: next => drafts.get(answers) === current && showForm(view, next, true),
+      open: next => isOpen() && showForm(view, [...forms, next]),
       done(record, text, next) {
-        if (isFormSent || drafts.get(answers) !== current)
+        if (!isOpen())
           return;
-        isFormSent = true;
+        isSent = true;
         followUp = next;
-        opened.close();
         store(record, isFirst ? '' : text);
-        markOutOfDate(page, true);
-        goBack();
+        leave();
       },
-      cancel: isFirst ? undefined : () => {
-        isCancelled = true;
-        markOutOfDate(page, true);
-        goBack();
-      },
+      cancel: isFirst ? undefined : () => mayCloseForms() && leave(),
     });
-    enterForm(function goneBack() {
-      if (!isFormSent && !isCancelled && hasEntries(current) && !confirm(NOT_ADDED)) {
-        enterForm(goneBack);
-        return;
-      }
-      opened.close();
-      drafts.delete(answers);
-      if (!wasUnsaved)
-        unsaved.delete(answers);
-      if (isFirst && !isFormSent)
+    enterForm(mayCloseForms, () => {
+      closeForms();
+      if (isFirst && !isSent)
         delete answers.record;
       draw().catch(tools.fail);
     });
     turnTo(form.title, false, element('div', {class: 'sg-narrow'},
-      paragraph(`${screen.name} ${view.record.id}, ${view.record.areaName}`, 'sg-of'), opened.node));
+      paragraph(`${screen.name} ${view.record.id}, ${view.record.areaName}`, 'sg-of'), keepTyping(answers, form, opened.node)));
+    opened.focus();
     opened.ready.catch(tools.fail);
   }
 
@@ -258,8 +250,9 @@ function show(screen, tools, answers, earlier) {
         return author ? {'recorded-by': author} : {};
       },
       formFor: (type, options = {}) => formFor(view, type, options),
-      openForm: form => showForm(view, form),
-      openStep: (type, options = {}) => showForm(view, formFor(view, type, options)),
+      answerTask: item => answerTask(view, item),
+      openForm: form => openForm(view, form),
+      openStep: (type, options = {}) => openForm(view, formFor(view, type, options)),
       redraw: draw,
       async update(changed, text) {
         store(changed, text);
@@ -276,8 +269,7 @@ function show(screen, tools, answers, earlier) {
     const view = shown;
     if (!view)
       return;
-    /** @type {[string, string][]} */
-    const entries = view.events.map(event => [eventTitle(view, event), describeEvent(view, event).join('\n')]);
+    const entries = [...sharedEntries(view), ...withdrawalRows(view.record)];
     await copy(asText(screen.recordTitle ?? screen.title, [['Reference', view.record.id], ['Area', view.record.areaName], ...entries],
       view.evaluation, tools), copied);
   }
@@ -288,9 +280,7 @@ function show(screen, tools, answers, earlier) {
     const advice = evaluation.result.next_steps.find(step => step.act === STEP_DONE);
     return element('div', {class: 'sg-screen'}, element('div', {class: 'sg-buttons'},
       button('Save record', () => {
-        saveRecord(record, tools);
-        unsaved.delete(answers);
-        wasUnsaved = false;
+        saveRecord(record, answers, tools);
         state.textContent = 'Saved to your downloads. To continue later, open that file from the start page. Keep it secure.';
       }, true),
       advice ? button(MARK_DONE, () => view.openStep(STEP_DONE, {schema: advice.schema})) : null,
@@ -322,7 +312,7 @@ function show(screen, tools, answers, earlier) {
       ? paragraph(`The answer has changed since you saved this file. The previous answer was: ${earlier}`, 'sg-note') : null;
     // Removing the last confirmation would move the control that is being used.
     const done = confirmation ? paragraph(confirmation, 'sg-done') : editedId ? page.querySelector('.sg-done') : null;
-    state = element('p', {class: 'govuk-body', role: 'status'}, isUnsaved(answers)
+    state = element('p', {class: 'govuk-body', role: 'status'}, isUnsaved(answers, [CHANGES])
       ? element('span', {}, element('strong', {class: 'sg-tag'}, 'Not saved'), ' This page keeps nothing after you close it.') : '');
     copied = element('div', {role: 'status'});
     fields = element('div', {}, authorField(answers), changeArea(view, screen.areaLabel));
@@ -400,7 +390,7 @@ function show(screen, tools, answers, earlier) {
     const first = await make(tools, answers, record => {
       if (mine !== latest)
         return;
-      answers.record = record.text;
+      store(record);
       enterAnswer(backAndForward(record));
       draw().catch(tools.fail);
     });
@@ -429,7 +419,8 @@ function show(screen, tools, answers, earlier) {
     markOutOfDate(page, true);
     try {
       const view = await viewOf(await loadRecord(tools, answers));
-      const form = drafts.get(answers)?.form ?? followUp?.(view) ?? (view.record.revision === 0 ? await firstForm(view) : null);
+      const forms = openForms.get(answers);
+      const form = forms?.at(-1) ?? followUp?.(view) ?? (view.record.revision === 0 ? await firstForm(view) : null);
       const sections = form ? {} : await (screen.sections ?? usualSections)(view);
       if (editedId)
         await clicked();
@@ -437,7 +428,7 @@ function show(screen, tools, answers, earlier) {
         return;
       tools.showDanger(dangerIn(view.evaluation));
       if (form)
-        showForm(view, form);
+        showForm(view, forms ?? [form]);
       else
         showRecord(view, sections);
     } catch (error) {
@@ -455,7 +446,7 @@ function show(screen, tools, answers, earlier) {
   function showRejected(rejected) {
     tools.showDanger(dangerIn(rejected));
     turnTo(screen.title, true, paragraph('If you are worried about a child, tell children’s social care.'),
-      button('Save record', () => run(async () => saveRecord(await loadRecord(tools, answers), tools))));
+      button('Save record', () => run(async () => saveRecord(await loadRecord(tools, answers), answers, tools))));
     showErrors([{text: `This page cannot give an answer: ${rejected.message}`}]);
   }
 
@@ -479,7 +470,7 @@ export function withRecord(screen) {
     isSaved: upgrade !== undefined,
     make: (tools, answers, earlier) => show(screen, tools, answers, earlier),
     async view(answers, tools) {
-      const typed = [Object.values(drafts.get(answers)?.typed ?? {}), screen.typed?.(answers) ?? []].flat(2).map(cleanText).filter(Boolean);
+      const typed = [...typedText(answers), ...screen.typed?.(answers) ?? []].map(cleanText).filter(Boolean);
       const ruling = answers.record ? await loadRecord(tools, answers).then(record => record.evaluate()).catch(error => {
         if (error instanceof Rejected)
           return error;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // The events that can be added to a record: the likely ones first, and the rest by stage.
 import {button, details, element} from '../elements.js';
-import {isOpen, openItem, outcomesOf} from './checklist.js';
+import {answersTo, isOpen, openItem, outcomesOf} from './checklist.js';
 import {STEP_DONE} from './progress.js';
 
 /** @typedef {import('./types').RecordView} RecordView */
@@ -28,12 +28,29 @@ export function otherSteps(view, offered, open = type => view.openStep(type)) {
 }
 
 /**
+ * Opens a form with only the fields that answer a task.
+ * @param {RecordView} view
+ * @param {import('./types').ChecklistItem} item
+ * @param {string[]} asks
+ */
+function openQuestion(view, item, asks) {
+  const schema = view.schemas[String(item.act)];
+  const required = [...schema.required, ...asks.length === 1 ? asks : []];
+  const properties = Object.entries(schema.properties).filter(([name]) => [...required, ...asks].includes(name));
+  openItem(view, item, {title: item.name, main: asks, focus: asks[0], schema: {...schema, required, properties: Object.fromEntries(properties)}});
+}
+
+/**
  * Opens the screen's own form for an event, or otherwise the one that its schema describes.
  * @param {RecordView} view
  * @param {string} act
  * @param {import('./types').ChecklistItem} [item] what the event completes
  */
 export function openEvent(view, act, item) {
+  if (item?.asks && !item.corrects) {
+    openQuestion(view, item, item.asks);
+    return;
+  }
   if (view.screen.open?.(view, act, item))
     return;
   if (item)
@@ -75,6 +92,10 @@ export function nextSteps(view, frequent = []) {
 export function firstStepButton(view) {
   const {checklist, summary} = view.evaluation;
   const item = checklist.find(({id}) => id === summary.steps[0]?.checklist_id);
+  if (item?.corrects && isOpen(item)) {
+    return element('div', {class: 'sg-screen sg-first-step sg-buttons'},
+      ...answersTo(view, item, one => openItem(view, one)).map(({label, press}) => button(label, press, !item.act)));
+  }
   const choices = item ? outcomesOf(view, item) : [];
   if (choices.length > 0) {
     return element('div', {'class': 'sg-screen sg-first-step sg-buttons', 'role': 'group', 'aria-label': 'Record what happened'},

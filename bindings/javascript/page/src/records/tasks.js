@@ -2,7 +2,7 @@
 // Shows each of a record's tasks once: in the summary if that has it, and otherwise in the checklist below.
 import {answerCard} from '../answer.js';
 import {element} from '../elements.js';
-import {checklistOf, itemButtons, stateLine} from './checklist.js';
+import {checklistOf, isUrgent, itemButtons, stateLine} from './checklist.js';
 import {firstStepButton, openEvent} from './steps.js';
 
 /** @typedef {import('./types').ChecklistItem} ChecklistItem */
@@ -37,8 +37,8 @@ export function summaryAndTasks(view, {makeCard = summary => answerCard(summary,
   for (const [place, step] of summary.steps.filter(one => !one.hidden).entries()) {
     const item = itemOf(step);
     const first = place === 0 ? firstButtons : null;
-    // A step that is due by a date already gives that date.
-    const hasOtherDate = item?.due && (step.urgency !== 'by' || item.due !== step.due);
+    // A step already gives its date, unless it says to act today.
+    const hasOtherDate = item?.due && (item.due !== step.due || isUrgent(step));
     const date = item ? timescaleOf?.(item) ?? (hasOtherDate ? stateLine(item) : null) : null;
     const buttons = item && !first ? element('span', {class: 'sg-checklist__links sg-screen'}, ...itemButtons(view, item, open)) : null;
     // The first button must be on a phone's first screen.

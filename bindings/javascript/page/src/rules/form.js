@@ -6,6 +6,7 @@ import {cleanText} from '../danger.js';
 import {element} from '../elements.js';
 import {showErrors} from '../error-summary.js';
 import {makeField} from '../fields.js';
+import {finishTyping} from '../typing.js';
 
 /** @typedef {import('./types').RuleQuestion} RuleQuestion */
 /** @typedef {import('./types').Rules} Rules */
@@ -50,8 +51,7 @@ export function ruleForm(tools, row, action, ...buttons) {
   }
 
   async function submit() {
-    // Words that are still being typed have not been stored yet.
-    document.activeElement?.dispatchEvent(new Event('change'));
+    finishTyping();
     await areaSettled(form);
     const rejected = await action.submit(typed);
     if (rejected)

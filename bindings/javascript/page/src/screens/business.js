@@ -11,6 +11,6 @@ export const business = {
     intro: ['Score a risk to the partnership’s work, and see when to escalate or review it. Do not use this for a concern about a child.']},
   process: {kind: 'process', name: 'Process', title: 'Follow a process', areaLabel, checksDanger: true,
     intro: ['Track another of your partnership’s processes, such as a multi-agency audit, a training course or an early help plan.']},
-  partnership: {kind: 'partnership', name: 'Partnership', title: 'Track posts and duties', areaLabel,
+  partnership: {kind: 'partnership', name: 'Partnership', title: 'Track posts and duties', areaLabel, hasEarlierYears: true,
     intro: ['Record who holds each post, and see which of the partnership’s duties are due.']},
 };

@@ -86,7 +86,7 @@ export function caseload(tools) {
   const start = (errors = []) => {
     opened = [];
     const input = element('input', {class: 'govuk-file-upload', id: 'files', type: 'file', multiple: true,
-      accept: '.xlsx,.ods,.csv,.xml,.tsv,.txt,.json,.jsonl', 'aria-describedby': 'files-hint files-error'});
+      accept: '.xlsx,.ods,.csv,.xml,.tsv,.txt', 'aria-describedby': 'files-hint files-error'});
     input.addEventListener('change', () => read([...input.files ?? []]).catch(tools.fail));
     const example = element('button', {type: 'button', class: 'govuk-button govuk-button--secondary', click: () =>
       read([new File([EXAMPLE], 'invented-children.csv')], '2024-03-31').catch(tools.fail)}, 'Try it with example data');

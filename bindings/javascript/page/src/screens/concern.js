@@ -6,7 +6,7 @@ import {areaSettled} from '../area.js';
 import {markOutOfDate} from '../busy.js';
 import {idOf} from '../choice.js';
 import {clicksIn} from '../clicks.js';
-import {NEW_CONCERN, givenFacts, listOf, noteOf, storeAnswer, textOf} from '../concern-answers.js';
+import {NEW_CONCERN, REPORT, givenFacts, listOf, noteOf, storeAnswer, textOf} from '../concern-answers.js';
 import {NO_ANSWER, concernCard, furtherContacts, levelOf, startCard} from '../concern-card.js';
 import {earlierNotes, entriesOf, entryRows} from '../concern-entries.js';
 import {concernQuestions, plainQuestions, recordQuestions, shownAnswers} from '../concern-questions.js';
@@ -16,14 +16,15 @@ import {cleanText, dangerIn, findDanger, mostCertain} from '../danger.js';
 import {button, byId, element, keepInPlace, paragraph} from '../elements.js';
 import {showErrors} from '../error-summary.js';
 import {keyOf, makeField} from '../fields.js';
-import {mayDelete, unsaved} from '../unsaved.js';
 import {asText, copy, entered, forPaper} from '../record.js';
 import {Rejected} from '../records/area-record.js';
 import {saveDocument, saveRecord} from '../records/parts.js';
 import {statusLine} from '../records/progress.js';
+import {withdrawalRows} from '../records/withdrawn.js';
 import {hasChanged, keepReadersPlace} from '../refresh.js';
 import {missingRulesNote} from '../rules/saved-with.js';
 import {hasCase} from '../same-case.js';
+import {discard, markUnsaved, mayDiscard} from '../typing.js';
 
 /** @typedef {import('../types').Answers} Answers */
 /** @typedef {import('../types').Question} Question */
@@ -131,7 +132,7 @@ function show(tools, answers, earlier) {
   const heading = element('h1', {class: 'govuk-heading-l', tabindex: -1}, TITLE);
   const node = element('div', {class: 'sg-concern'},
     element('div', {class: 'sg-title'}, heading, element('div', {class: 'sg-buttons'}, button('Start again', () => {
-      if (mayDelete(answers))
+      if (mayDiscard(answers))
         tools.startAgain();
     }))),
     element('div', {class: 'sg-two'},
@@ -146,7 +147,7 @@ function show(tools, answers, earlier) {
   function changed(id, value) {
     storeAnswer(answers, id, value, {note: notesRead.get(answers) ?? null, signs: listOf(shown.signs)});
     if (hasCase(answers))
-      unsaved.add(answers);
+      markUnsaved(answers, REPORT);
     status.replaceChildren();
     earlier = null;
     // A field can report its last words after the screen has closed.
@@ -171,13 +172,13 @@ function show(tools, answers, earlier) {
   /** @param {Concern} concern */
   async function save(concern) {
     keepRecord(answers, concern);
-    saveRecord(concern.record, tools);
+    saveRecord(concern.record, answers, tools);
     // The saved note moves above the box, which then takes a new one.
     const box = /** @type {HTMLTextAreaElement} */ (byId(idOf('known')));
     if (cleanText(box.value) === concern.note.text)
       box.value = '';
     box.dispatchEvent(new Event('change'));
-    unsaved.delete(answers);
+    discard(answers, [REPORT]);
     status.replaceChildren(paragraph('Saved to your downloads. To continue later, open that file from the start page. Keep it secure. '
       + 'This page has not contacted anyone.'));
     await update();
@@ -286,11 +287,11 @@ function show(tools, answers, earlier) {
     grounds.replaceChildren(hasAnswer ? restsOn(concern.result) : '');
     grounds.querySelector('details')?.toggleAttribute('open', wasOpen);
     rows = [...recordRows(concern), ...entered([...all.first, ...all.rest], {...values, signs: listOf(answers.signs)}),
-      ...entryRows(others)];
+      ...entryRows(others), ...withdrawalRows(concern.record)];
     paper.replaceChildren(concern.result.form.started ? forPaper(rows, concern.result, tools) : '');
     notesRead.set(answers, concern.note.text);
     if (!hasCase(answers))
-      unsaved.delete(answers);
+      discard(answers);
   }
 
   /** @param {Rejected} rejected @param {import('../types').Summary | null} danger */
@@ -332,7 +333,7 @@ function show(tools, answers, earlier) {
     await clicked();
     // The last words before somebody left the screen must still turn the 999 line red.
     if (mine === latest && isClosed && danger) {
-      rememberDanger(answers, 'concern', danger);
+      rememberDanger(answers, REPORT, danger);
       tools.checkFields().catch(tools.fail);
     }
     if (mine !== latest || isClosed)

@@ -53,6 +53,7 @@ export const fund = {
   name: 'Fund',
   intro: ['Enter your partnership’s contributions and spending, or open your spreadsheet, to see what is left.'],
   areaLabel: 'Which area is your partnership in?',
+  hasEarlierYears: true,
   evaluate: evaluateYear,
   schemas: schemasWithoutIds,
   remedyFor,

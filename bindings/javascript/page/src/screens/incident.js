@@ -10,7 +10,7 @@ import {summaryAndTasks} from '../records/tasks.js';
 
 /** @typedef {import('../records/types').RecordView} RecordView */
 
-const FREQUENT = ['immediate-risk-ended', 'facts', 'note', 'note-reviewed', 'put-on-hold', 'hold-ended', 'attended', 'reviewer-appointed', 'action-agreed'];
+const FREQUENT = ['immediate-risk-ended', 'facts', 'incident-details', 'note', 'note-reviewed', 'put-on-hold', 'hold-ended', 'attended', 'reviewer-appointed', 'action-agreed'];
 
 /** @type {Record<string, import('../records/types').StepOptions>} */
 const OPTIONS = {

@@ -3,10 +3,10 @@ import {cleanText} from '../danger.js';
 import {button, element, keepInPlace, paragraph} from '../elements.js';
 import {describeError} from '../files.js';
 import {clicksIn} from '../clicks.js';
-import {unsaved} from '../unsaved.js';
 import {noteOf, packField} from '../pack-fields.js';
 import {isOpen, packResult} from '../pack-result.js';
 import {save} from '../saved.js';
+import {markSaved, markUnsaved} from '../typing.js';
 
 /** @typedef {import('../types').PackScreen} PackScreen */
 
@@ -110,7 +110,7 @@ export function pack(tools, answers, watch) {
         element('h2', {class: 'govuk-heading-m', id: 'parts'}, 'Sections'), list,
         button('Save and come back later', () => {
           save({screen: PACK, answers, headline: null}, tools);
-          unsaved.delete(answers);
+          markSaved(answers);
         }),
         paragraph('To continue later, open the saved file from the start page or drop it here.'))));
   const clicked = clicksIn(node);
@@ -149,7 +149,7 @@ export function pack(tools, answers, watch) {
     if (answers[key] === value)
       return;
     answers[key] = value;
-    unsaved.add(answers);
+    markUnsaved(answers);
     update().then(isShown => {
       const question = interview.screens.flatMap(screen => screen.questions).find(one => one.key === key);
       if (isShown && question)

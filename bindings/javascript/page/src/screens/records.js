@@ -6,18 +6,18 @@ import {rememberDanger} from '../danger-memory.js';
 import {dangerIn, mostCertain} from '../danger.js';
 import {button, element, paragraph} from '../elements.js';
 import {showErrors} from '../error-summary.js';
-import {isUnsaved} from '../unsaved.js';
 import {saveWorkbook} from '../files.js';
 import {count} from '../long-table.js';
 import {Rejected} from '../records/area-record.js';
 import {dueList, rowsOf} from '../records/due-list.js';
-import {fileName, listDue, saveCalendar} from '../records/parts.js';
+import {fileName, lastSaved, listDue, saveCalendar} from '../records/parts.js';
 import {loadRecord} from '../records/record-screen.js';
 import {savedFilesField} from '../records/saved-files-field.js';
 import {hasChanged, keepReadersPlace} from '../refresh.js';
 import {missingRulesNote} from '../rules/saved-with.js';
+import {isUnsaved} from '../typing.js';
 
-/** @typedef {import('../types').Opened & {name: string, file: string}} Listed */
+/** @typedef {import('../types').Opened & {name: string, file: string, opened: import('../types').Answers}} Listed `opened` is as the file had them */
 /** @typedef {{listed: Listed, record: import('../records/area-record.js').AreaRecord}} Row */
 
 const TITLE = 'What is due across your records';
@@ -27,7 +27,7 @@ const FOR_EVERYONE = 'sg-for-everyone';
 
 /** @type {Listed[]} */
 let listed = [];
-/** @type {{file: File, read(file: File): Promise<Omit<Listed, 'file'> | string>}[]} */
+/** @type {{file: File, read(file: File): Promise<Omit<Listed, 'file' | 'opened'> | string>}[]} */
 const waiting = [];
 /** @type {Map<string, {file: File, reason: string}>} the files that could not be opened, by name */
 const unread = new Map();
@@ -40,6 +40,18 @@ export const listedAnswers = () => listed.map(one => one.answers);
 export const isListed = answers => listedAnswers().includes(answers);
 
 /**
+ * Puts a listed record back as it was opened or last saved, once somebody has deleted their changes to it.
+ * @param {import('../types').Answers} answers
+ */
+export function undoListedChanges(answers) {
+  for (const one of listed.filter(other => other.answers === answers)) {
+    const record = lastSaved(answers);
+    one.opened = record ? {record} : one.opened;
+    one.answers = {...one.opened};
+  }
+}
+
+/**
  * The files are read when the screen is next shown.
  * @param {File[]} files
  * @param {typeof waiting[0]['read']} read
@@ -50,7 +62,7 @@ export function addToList(files, read) {
 
 /**
  * Files from different folders can have the same name.
- * @param {Omit<Listed, 'file'>} opened
+ * @param {Omit<Listed, 'file' | 'opened'>} opened
  * @param {string} name
  */
 function add(opened, name) {
@@ -60,7 +72,7 @@ function add(opened, name) {
   let file = name;
   for (let number = 2; names.has(file); number++)
     file = `${name} (${number})`;
-  listed.push({...opened, file});
+  listed.push({...opened, file, opened: {...opened.answers}});
 }
 
 /** Reads the files that are waiting, and returns any errors. */
@@ -142,7 +154,7 @@ export function records(tools) {
   }
 
   function closeAll() {
-    if (listedAnswers().some(isUnsaved) && !confirm('Some records have changes that you have not saved. Are you sure you want to close them?'))
+    if (listedAnswers().some(answers => isUnsaved(answers)) && !confirm('Some records have changes that you have not saved. Are you sure you want to close them?'))
       return;
     tools.closeCases(listedAnswers());
     listed = [];

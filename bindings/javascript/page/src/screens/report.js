@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // The draft of the yearly report, or a board paper, from the same files as the year screen.
 import {button, details, element, paragraph} from '../elements.js';
+import {showErrors} from '../error-summary.js';
 import {makeField} from '../fields.js';
 import {DOCX, describeError, saveBase64} from '../files.js';
 import {fileField} from '../office/files-panel.js';
@@ -8,7 +9,7 @@ import {office} from '../office/office.js';
 import {fill, jumpLink, labelled, subheading} from '../office/parts.js';
 import {capitalised} from '../records/step-fields.js';
 import {preview} from '../office/preview.js';
-import {givenAnswers, questionsForm} from '../office/questions.js';
+import {conflictingAnswers, givenAnswers, questionsForm} from '../office/questions.js';
 import {approvals, missingSections, publicationChecks} from '../office/report-result.js';
 import {areaField, officeArea, officeScreen} from '../office/screen.js';
 import {totalsForm} from '../office/totals.js';
@@ -44,31 +45,46 @@ async function ask(tools) {
   return position.error ? {report, position: null, unchecked: describeError(position.error)} : {report, position};
 }
 
+/** @param {Report} report */
+const nameOf = ({period, year}) => period ? `board-paper-${period.name.replaceAll(' ', '-')}` : `yearly-report-${year}`;
+
+/** @param {Report} report */
+function saveFigures(report) {
+  const figures = {...report, html: undefined, csv: undefined, docx: undefined};
+  saveFile(`${nameOf(report)}.json`, `${JSON.stringify(figures, null, 2)}\n`, 'application/json');
+}
+
 /**
  * @param {Report} report
- * @param {string} name
+ * @param {(label: string, save: (report: Report) => void) => HTMLElement} saveButton
  */
-function otherFormats({html = '', csv = [], ...figures}, name) {
-  delete figures.docx;
+function otherFormats({csv = []}, saveButton) {
   /** @type {HTMLSelectElement} */
   const tables = element('select', {class: 'govuk-select', id: 'csv-table'}, ...csv.map(table => element('option', {}, table.title)));
-  const saveTable = () => {
-    const table = csv[tables.selectedIndex];
-    saveFile(`${table.id}-${figures.year}.csv`, `\uFEFF${table.text}`, 'text/csv');
+  /** @param {Report} latest */
+  const saveTable = latest => {
+    const {id, title} = csv[tables.selectedIndex];
+    const table = latest.csv?.find(one => one.id === id);
+    if (table)
+      saveFile(`${id}-${latest.year}.csv`, `\uFEFF${table.text}`, 'text/csv');
+    else
+      showErrors([{text: `“${title}” was not saved, because your latest answers take it out of the report.`}]);
   };
   return details('Save the report in other formats',
     paragraph('The web page has the same content as the Word draft, without the prompts.'),
-    button('Save as a web page', () => saveFile(`${name}.html`, html, 'text/html')),
-    csv.length === 0 ? '' : element('div', {}, labelled('Table', tables), button('Save this table (CSV)', saveTable)),
+    saveButton('Save as a web page', latest => saveFile(`${nameOf(latest)}.html`, latest.html ?? '', 'text/html')),
+    csv.length === 0 ? '' : element('div', {}, labelled('Table', tables), saveButton('Save this table (CSV)', saveTable)),
     paragraph('Keep this year’s figures, and open them with your files next year. Do not publish them, because they include '
       + 'small numbers and individual incidents.'),
-    button('Save the figures for next year', () => saveFile(`${name}.json`, `${JSON.stringify(figures, null, 2)}\n`, 'application/json')));
+    saveButton('Save the figures for next year', saveFigures));
 }
 
 /** @param {import('../types').Tools} tools */
-export const report = tools => officeScreen(tools, ({refresh, add}) => {
+export const report = tools => officeScreen(tools, ({refresh, add, latest}) => {
   const [top, checks, pages] = [element('div', {}), element('div', {}), element('div', {})];
   const restart = () => refresh(true);
+  /** @param {string} label @param {(report: Report) => void} save @param {boolean} [isFirst] */
+  const saveButton = (label, save, isFirst) => button(label, () => latest().then(draft => draft && save(draft.report)).catch(tools.fail), isFirst);
   const fields = element('div', {});
   /** @param {'year' | 'period'} name */
   const makeDateField = name => makeField(name === 'year' ? YEAR : PERIOD, office.chosen, (_, value) => {
@@ -134,21 +150,21 @@ export const report = tools => officeScreen(tools, ({refresh, add}) => {
       }
       const {report: answer, position, unchecked} = draft;
       const isPaper = answer.period !== undefined;
-      const name = answer.period ? `board-paper-${answer.period.name.replaceAll(' ', '-')}` : `yearly-report-${answer.year}`;
       const noun = isPaper ? 'paper' : 'report';
       fill(top, ...(isPaper ? answer.summary.lines : answer.notices).map(notice => paragraph(notice)),
         unchecked ? paragraph(`These files could not be checked for overdue work: ${unchecked}`, 'sg-screen') : null,
         element('div', {class: 'sg-buttons sg-screen'},
-          button(isPaper ? 'Save the paper (Word)' : 'Save the Word draft', () => saveBase64(`${name}.docx`, answer.docx ?? '', DOCX), true),
+          saveButton(isPaper ? 'Save the paper (Word)' : 'Save the Word draft', one => saveBase64(`${nameOf(one)}.docx`, one.docx ?? '', DOCX), true),
           position && button('See what is overdue', () => tools.go('year'))),
         element('p', {class: 'govuk-body sg-screen'}, jumpLink(`Go to the preview of the ${noun}`, 'preview')),
+        conflictingAnswers(),
         questionsForm(answer.questions, `Anything that depends on these is left out of the ${noun} until you answer.`, restart),
         totalsForm(answer.wanted_totals, restart),
         givenAnswers(tools.now().slice(0, 10), restart));
       if (isPaper)
         fill(checks, answer.withheld.length === 0 ? null : approvals(answer.withheld, restart));
       else
-        fill(checks, missingSections(answer), publicationChecks(answer, restart), otherFormats(answer, name));
+        fill(checks, missingSections(answer), publicationChecks(answer, restart), otherFormats(answer, saveButton));
       fill(pages, subheading(`Preview of the ${noun}`, 'preview'),
         isPaper ? null : paragraph('The Word draft also has prompts where people must write.', 'sg-screen'), preview(answer.html ?? ''));
       return answer.summary.headline;

@@ -5,7 +5,6 @@ import {button, details, element, paragraph} from '../elements.js';
 import {showErrors} from '../error-summary.js';
 import {makeField} from '../fields.js';
 import {ending, MB} from '../files.js';
-import {unsaved} from '../unsaved.js';
 import {enterForm, goBack} from '../navigation.js';
 import {textOf} from '../file-text.js';
 import {copyDetails, saveCopy, savePack} from '../rules/copy.js';
@@ -14,6 +13,7 @@ import {ruleForm} from '../rules/form.js';
 import {packsOf, readRules, rulesInUse, useRules} from '../rules/in-use.js';
 import {rulesOverview} from '../rules/overview.js';
 import {changeId, ruleLines, rulesSummary} from '../rules/summary.js';
+import {discard, finishTyping, isUnsaved, keepTyping, markSaved, markUnsaved, mayDiscard} from '../typing.js';
 
 /** @typedef {import('../rules/types').RuleRow} RuleRow */
 /** @typedef {import('../rules/types').Rules} Rules */
@@ -21,6 +21,8 @@ import {changeId, ruleLines, rulesSummary} from '../rules/summary.js';
 const TITLE = 'Use your own rules';
 // The library's limit for a pack.
 const MAX_MB = 8;
+const COPY_DETAILS = 'copy-details';
+const NOT_USED = 'What you entered has not been used in your rules. Are you sure you want to delete it?';
 const COPY_QUESTIONS = /** @type {const} */ ([
   {id: 'policy', ask: 'Where can staff find your escalation policy? (optional)'},
   {id: 'keeper', ask: 'Which team is responsible for this copy? (optional)'},
@@ -45,7 +47,7 @@ const problemOf = row => row.questions.find(question => question.problem)?.probl
 
 /**
  * @param {import('../types').Tools} tools
- * @param {import('../types').Answers} answers marks whether the rules have been saved
+ * @param {import('../types').Answers} answers owns what has been typed, and any unsaved changes to the rules
  * @returns {import('../types').Screen}
  */
 export function rules(tools, answers) {
@@ -79,7 +81,6 @@ export function rules(tools, answers) {
     await useRules(tools, next);
     // Otherwise leaving this screen would bring back the earlier area.
     answers.area = tools.session.area;
-    unsaved.delete(answers);
     tools.say(next?.says ?? 'Your rules have been removed. This page is using its built-in rules.');
   }
 
@@ -99,7 +100,8 @@ export function rules(tools, answers) {
     if (next.area === null || rowsOf(next).some(one => one.id === row.id && problemOf(one)))
       return next;
     await use(next);
-    unsaved.add(answers);
+    discard(answers, [row.id]);
+    markUnsaved(answers);
     return null;
   }
 
@@ -115,18 +117,20 @@ export function rules(tools, answers) {
         });
       return rejected;
     };
-    const undo = () => whileBusy(async () => {
+    const mayClose = () => mayDiscard(answers, [row.id], NOT_USED);
+    const undo = () => mayClose() && whileBusy(async () => {
       showErrors((await submit({}))?.problems.map(text => ({text})) ?? []);
     });
     const canUndo = row.id !== 'adoption' && row.questions.some(({answer}) => answer !== null);
     const form = ruleForm(tools, row, {label: 'Use this rule', submit}, canUndo ? button('Undo our change', undo) : null, button('Cancel', goBack));
-    enterForm(() => {
+    enterForm(mayClose, () => {
+      discard(answers, [row.id]);
       showSummary();
       // The browser restores the position of the page after this event.
       setTimeout(() => document.getElementById(changeId(row))?.focus());
     });
     show(row.label, element('div', {class: 'sg-narrow'},
-      element('p', {class: 'govuk-body sg-note'}, element('strong', {}, `${subject}: the rule now`), ...ruleLines(row)), form));
+      element('p', {class: 'govuk-body sg-note'}, element('strong', {}, `${subject}: the rule now`), ...ruleLines(row)), keepTyping(answers, row.id, form)));
     goToTop();
   }
 
@@ -143,8 +147,9 @@ export function rules(tools, answers) {
       showErrors(next.map(text => ({text, field: 'rules-file'})));
       return;
     }
-    if (unsaved.has(answers) && !confirm('You have not saved your changes. Are you sure you want to replace them with this file?'))
+    if (!mayDiscard(answers, undefined, 'You have not saved your changes. Are you sure you want to replace them with this file?'))
       return;
+    discard(answers);
     await use(next);
     showSummary();
     goToTop();
@@ -170,10 +175,11 @@ export function rules(tools, answers) {
   /** @param {Rules} current */
   function saving(current) {
     const copy = () => {
-      document.activeElement?.dispatchEvent(new Event('change'));
+      finishTyping();
       saveCopy(current);
       current.isDraft = false;
-      unsaved.delete(answers);
+      markSaved(answers);
+      markSaved(answers, COPY_DETAILS);
       tools.say('The copy is in your downloads, as safeguard.html.');
     };
     /** @param {import('../rules/types').PackFile} pack */
@@ -181,7 +187,7 @@ export function rules(tools, answers) {
       savePack(pack, tools);
       current.isDraft = false;
       if (pack !== current.base || current.pack === null)
-        unsaved.delete(answers);
+        markSaved(answers);
     });
     return element('div', {class: 'sg-narrow sg-screen'},
       element('p', {class: 'govuk-body-l'}, 'Change only what differs. Each change applies at once.'),
@@ -192,12 +198,14 @@ export function rules(tools, answers) {
       details('More details for the copy', ...COPY_QUESTIONS.map(question =>
         makeField({...question, kind: 'text'}, {[question.id]: copyDetails[question.id] ?? ''}, (_, value) => {
           copyDetails[question.id] = cleanText(String(value));
+          markUnsaved(answers, COPY_DETAILS);
         }).node)));
   }
 
   async function remove() {
-    if (unsaved.has(answers) && !confirm('You have not saved your changes. Are you sure you want to remove them?'))
+    if (!mayDiscard(answers, undefined, 'You have not saved your changes. Are you sure you want to remove them?'))
       return;
+    discard(answers);
     await use(null);
     await showStart();
     goToTop();
@@ -235,10 +243,15 @@ export function rules(tools, answers) {
     show(TITLE, element('div', {class: 'sg-narrow'},
       paragraph('Start from the rules that this page has for your area. On the next screen, you can change any that differ and add your '
         + 'phone numbers.'),
-      ruleForm(tools, row, {label: 'Continue', submit})), otherWays());
+      keepTyping(answers, row.id, ruleForm(tools, row, {label: 'Continue', submit}))), otherWays());
   }
 
   showSummary();
+  for (const {rows, title} of rulesInUse()?.subjects ?? []) {
+    const unfinished = rows.find(({id}) => isUnsaved(answers, [id]));
+    if (unfinished)
+      showForm(unfinished, title);
+  }
   return {
     node: element('div', {}, heading, page),
     title: TITLE,

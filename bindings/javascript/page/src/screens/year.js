@@ -4,7 +4,7 @@ import {button, details, element} from '../elements.js';
 import {DOCX, saveBase64, saveWorkbook} from '../files.js';
 import {office} from '../office/office.js';
 import {fill, labelled} from '../office/parts.js';
-import {givenAnswers, questionsForm} from '../office/questions.js';
+import {conflictingAnswers, givenAnswers, questionsForm} from '../office/questions.js';
 import {areaField, officeArea, officeScreen} from '../office/screen.js';
 import {fullTable} from '../office/table.js';
 import {dangerOf, listsOf, overviewOf} from '../office/year-result.js';
@@ -169,7 +169,7 @@ export const year = tools => officeScreen(tools, ({refresh, showError}) => {
       settings.show(answer);
       tables.offer(Object.entries(answer?.tables ?? {}).filter(([name]) => name !== 'faults').map(([name, {title}]) => [name, title]));
       showTable();
-      fill(overview, ...answer === null ? [] : [...overviewOf(answer),
+      fill(overview, ...answer === null ? [] : [...overviewOf(answer), conflictingAnswers(),
         questionsForm(answer.questions, 'The results are provisional until you answer.', () => refresh(true)),
         givenAnswers(today(tools), () => refresh(true))]);
       fill(lists, ...answer === null ? [] : listsOf(answer));
