@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-heading-private.h"
 
+#include <string.h>
+
 static guint
 fit_at (const SafeguardExtract *extract, guint place, SafeguardHeadingFit fit, gpointer data)
 {
@@ -40,9 +42,17 @@ safeguard_delimiter_find (const char *text, gsize length, SafeguardDelimiterFit 
   static const char delimiters[] = ",;\t|";
   char best = '\0';
   guint most = 0;
+  gboolean has_tried_absent = FALSE;
 
   for (const char *c = delimiters; *c != '\0'; c++)
     {
+      gboolean is_absent = length == 0 || memchr (text, *c, length) == NULL;
+
+      /* Each delimiter that is not in the text gives the same single column. */
+      if (is_absent && has_tried_absent)
+        continue;
+      has_tried_absent |= is_absent;
+
       /* The real read will report any error. */
       g_autoptr (SafeguardExtract) extract
           = safeguard_extract_read ("", text, length, "UTF-8", *c, NULL);

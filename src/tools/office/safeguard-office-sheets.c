@@ -511,15 +511,16 @@ safeguard_office_add_file (SafeguardOffice *self, const char *name, GBytes *byte
 }
 
 static void
-count_year (guint *years, guint year, guint month)
+count_year (guint *years, guint year, guint month, guint n_cells)
 {
   year -= month != 0 && month < 4 ? 1 : 0;
   if (year >= 2000 && year < 2000 + N_YEARS)
-    years[year - 2000]++;
+    years[year - 2000] += n_cells;
 }
 
+/* Counts a date cell's year. @texts counts the cells with each text that may have a typed date. */
 static void
-survey_cell (const SafeguardOfficeSheet *sheet, const char *text, guint *proofs, guint *years)
+survey_cell (const SafeguardOfficeSheet *sheet, const char *text, GHashTable *texts, guint *years)
 {
   SafeguardDayNumber held = safeguard_office_get_held_day (sheet->held, text);
 
@@ -528,12 +529,22 @@ survey_cell (const SafeguardOfficeSheet *sheet, const char *text, guint *proofs,
       guint year, month, day;
 
       safeguard_day_number_to_ymd (held, &year, &month, &day);
-      count_year (years, year, month);
-      return;
+      count_year (years, year, month, 1);
     }
-  if (strpbrk (text, "0123456789") == NULL)
-    return;
+  else if (strpbrk (text, "0123456789") != NULL)
+    {
+      guint *n_cells = g_hash_table_lookup (texts, text);
 
+      if (n_cells == NULL)
+        g_hash_table_insert (texts, (gpointer)text, n_cells = g_new0 (guint, 1));
+      ++*n_cells;
+    }
+}
+
+/* Counts the typed dates in a text that @n_cells have. */
+static void
+survey_text (const char *text, guint n_cells, guint *proofs, guint *years)
+{
   g_auto (SafeguardTokens) tokens;
 
   safeguard_office_split_into (text, &tokens);
@@ -543,9 +554,9 @@ survey_cell (const SafeguardOfficeSheet *sheet, const char *text, guint *proofs,
   for (guint i = 0; i < tokens.len; i++)
     if (safeguard_office_spot_day (tokens.data, i, FALSE, &typed))
       {
-        proofs[typed.proves]++;
+        proofs[typed.proves] += n_cells;
         if (typed.year != 0 && typed.two_digits == 0)
-          count_year (years, typed.year, typed.month);
+          count_year (years, typed.year, typed.month, n_cells);
         i += typed.n_tokens - 1;
       }
 }
@@ -559,6 +570,9 @@ safeguard_office_survey_days (SafeguardOffice *self)
   for (guint i = 0; i < self->sheets->len; i++)
     {
       SafeguardOfficeSheet *sheet = self->sheets->pdata[i];
+      g_autoptr (GHashTable) texts = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, g_free);
+      GHashTableIter each;
+      gpointer text, n_cells;
       guint proofs[3] = {0};
       guint named = MAX (safeguard_office_find_year (sheet->stem),
                          safeguard_office_find_year (sheet->sheet != NULL ? sheet->sheet : ""));
@@ -566,10 +580,13 @@ safeguard_office_survey_days (SafeguardOffice *self)
       SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, sheet->rows)
         for (guint k = 0; k < row->n_cells; k++)
           {
-            survey_cell (sheet, row->cells[k], proofs, years);
+            survey_cell (sheet, row->cells[k], texts, years);
             if (named == 0 && row->number <= 3)
               named = safeguard_office_find_year (row->cells[k]);
           }
+      g_hash_table_iter_init (&each, texts);
+      while (g_hash_table_iter_next (&each, &text, &n_cells))
+        survey_text (text, *(guint *)n_cells, proofs, years);
       if (named >= 2000)
         years[named - 2000]++;
       sheet->month_first = proofs[2] > proofs[1];

@@ -10,7 +10,8 @@
 #define HIGHEST_ON_A_SCALE 5
 #define MOST_COUNTED 1000000
 
-/* "1,234.5", "19,5": a comma before three digits divides thousands. Returns where it ends. */
+/* "1,234.5", "19,5": a comma before three digits divides thousands. Returns where it ends. @number
+ * may be NULL. */
 static const char *
 read_number (const char *at, double *number)
 {
@@ -39,7 +40,8 @@ read_number (const char *at, double *number)
       at += length;
     }
   plain[n] = '\0';
-  *number = g_ascii_strtod (plain, NULL);
+  if (number != NULL)
+    *number = g_ascii_strtod (plain, NULL);
 
   return at;
 }
@@ -64,11 +66,10 @@ gboolean
 safeguard_office_is_number (const char *text)
 {
   const char *at = text + strspn (text, "£(<>-+ ");
-  double number;
 
   if (!g_ascii_isdigit (*at))
     return FALSE;
-  at = read_number (at, &number);
+  at = read_number (at, NULL);
 
   return at[strspn (at, "%)* ")] == '\0';
 }

@@ -185,6 +185,7 @@ safeguard_office_split (const char *text)
 
 typedef struct
 {
+  char *name;
   GHashTable *phrases;
   guint8 is_initial[256]; /* the first bytes of its phrases, which rule out most cells */
 } List;
@@ -207,17 +208,18 @@ add_phrase (List *list, const char *typed)
 }
 
 static List *
-list_new (void)
+list_new (const char *name)
 {
   List *list = g_new0 (List, 1);
 
+  list->name = g_strdup (name);
   list->phrases = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
 
   return list;
 }
 
 static const List *
-get_list (const char *name)
+look_up_list (const char *name)
 {
   static GHashTable *lists;
 
@@ -231,7 +233,11 @@ get_list (const char *name)
           g_auto (GStrv) phrases = g_strsplit (sides[1], "|", -1);
 
           if (!g_hash_table_contains (made, sides[0]))
-            g_hash_table_insert (made, g_strdup (sides[0]), list_new ());
+            {
+              List *list = list_new (sides[0]);
+
+              g_hash_table_insert (made, list->name, list);
+            }
           for (char **phrase = phrases; *phrase != NULL; phrase++)
             add_phrase (g_hash_table_lookup (made, sides[0]), *phrase);
         }
@@ -239,6 +245,24 @@ get_list (const char *name)
     }
 
   return g_hash_table_lookup (lists, name);
+}
+
+/* Each cell is tested against many lists. Their names are nearly always constants, so the address
+ * of a name is a quick guess at its list. */
+static const List *
+get_list (const char *name)
+{
+  static gconstpointer guesses[509];
+  gconstpointer *guess = &guesses[GPOINTER_TO_SIZE (name) % G_N_ELEMENTS (guesses)];
+  const List *list = g_atomic_pointer_get (guess);
+
+  if (list == NULL || strcmp (list->name, name) != 0)
+    {
+      list = look_up_list (name);
+      g_atomic_pointer_set (guess, list);
+    }
+
+  return list;
 }
 
 static guint
@@ -309,13 +333,31 @@ safeguard_office_begins (const char *list, const char *text)
   return match (found, tokens.data) > 0;
 }
 
+/* FALSE if the first characters of its words show that @text has no phrase of @list. */
+static gboolean
+may_mention (const List *list, const char *text)
+{
+  for (char before = ' '; *text != '\0'; before = *text++)
+    {
+      gboolean starts_word
+          = g_ascii_isalpha (*text) ? !g_ascii_isalpha (before) : g_ascii_isdigit (*text);
+
+      if ((guchar)*text >= 0x80 || is_sign ((gunichar)*text)
+          || (starts_word && may_begin (list, text)))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 gboolean
 safeguard_office_mentions (const char *list, const char *text)
 {
-  if (*text == '\0')
+  const List *found = get_list (list);
+
+  if (!may_mention (found, text))
     return FALSE;
 
-  const List *found = get_list (list);
   g_auto (SafeguardTokens) tokens;
 
   safeguard_office_split_into (text, &tokens);
