@@ -72,6 +72,36 @@ test_part (gconstpointer data)
   assert_has_summary (part, headline, urgency);
 }
 
+static gpointer
+count_questions (gpointer summary)
+{
+  return GUINT_TO_POINTER (g_list_model_get_n_items (safeguard_summary_get_questions (summary)));
+}
+
+/* A summary lists its questions when they are first read, which may be as its result is freed. */
+static void
+test_questions_outlive_the_result (void)
+{
+  const History history = {"concern", NULL, {{"facts", ON_DAY ", 'neglect': <true>}"}}};
+  g_autoptr (SafeguardResult) kept = evaluate (&history);
+  gpointer expected = count_questions (safeguard_result_get_summary (kept));
+
+  g_assert_cmpuint (GPOINTER_TO_UINT (expected), >, 0);
+  for (guint i = 0; i < 20; i++)
+    {
+      SafeguardResult *result = evaluate (&history);
+      g_autoptr (SafeguardSummary) summary = g_object_ref (safeguard_result_get_summary (result));
+      GThread *reader = i > 0 ? g_thread_new (NULL, count_questions, summary) : NULL;
+      gpointer watched = result;
+
+      if (reader == NULL)
+        g_object_add_weak_pointer (watched, &watched);
+      g_object_unref (result);
+      g_assert_true (reader != NULL ? g_thread_join (reader) == expected : watched == NULL);
+      g_assert_true (count_questions (summary) == expected);
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -82,5 +112,6 @@ main (int argc, char **argv)
 
       g_test_add_data_func (path, &histories[i], test_part);
     }
+  g_test_add_func ("/part-summaries/questions", test_questions_outlive_the_result);
   return g_test_run ();
 }
