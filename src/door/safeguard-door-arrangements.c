@@ -6,6 +6,76 @@
 #include "safeguard-attributes-private.h"
 #include "safeguard-event-error-private.h"
 
+/* Reading the arrangements takes longer than any question about them, so a door keeps the last
+ * ones that it read. They never change, and any thread can use them. */
+typedef struct
+{
+  SafeguardArrangements *arrangements;
+  SafeguardArea *area;
+  SafeguardDayNumber on; /* 0 for the area's own date */
+} Kept;
+
+static GQuark
+kept_quark (void)
+{
+  return g_quark_from_static_string ("safeguard-kept-arrangements");
+}
+
+static void
+clear_kept (gpointer data)
+{
+  Kept *kept = data;
+
+  g_object_unref (kept->arrangements);
+  g_object_unref (kept->area);
+}
+
+static void
+release_kept (gpointer kept)
+{
+  g_atomic_rc_box_release_full (kept, clear_kept);
+}
+
+static gpointer
+acquire_kept (gpointer kept, gpointer unused)
+{
+  return kept != NULL ? g_atomic_rc_box_acquire (kept) : NULL;
+}
+
+/* (transfer full) (nullable) */
+static SafeguardArrangements *
+find_kept (SafeguardRequest *request,
+           const char *name,
+           SafeguardDayNumber today,
+           SafeguardDayNumber on)
+{
+  Kept *kept = g_object_dup_qdata (G_OBJECT (request->door), kept_quark (), acquire_kept, NULL);
+  SafeguardArrangements *found = NULL;
+
+  if (kept == NULL)
+    return NULL;
+  if (kept->on == on && safeguard_area_get_now (kept->area).day == today
+      && safeguard_area_peek_catalogue (kept->area) == request->catalogue
+      && g_str_equal (safeguard_area_get_opened_name (kept->area), name))
+    found = g_object_ref (kept->arrangements);
+  release_kept (kept);
+
+  return found;
+}
+
+static void
+keep (SafeguardDoor *door,
+      SafeguardArea *area,
+      SafeguardDayNumber on,
+      SafeguardArrangements *arrangements)
+{
+  Kept *kept = g_atomic_rc_box_new (Kept);
+
+  *kept = (Kept){g_object_ref (arrangements), g_object_ref (area), on};
+  g_object_set_qdata_full (G_OBJECT (door), kept_quark (), kept, release_kept);
+}
+
+/* (transfer full) */
 static SafeguardArrangements *
 read_arrangements (SafeguardRequest *request, GError **error)
 {
@@ -19,15 +89,26 @@ read_arrangements (SafeguardRequest *request, GError **error)
   if (!safeguard_request_check (request, error))
     return NULL;
 
+  now = safeguard_moment_from_instant (safeguard_moment_end (&now));
+
+  SafeguardArrangements *arrangements = find_kept (request, name, now.day, on);
+
+  if (arrangements != NULL)
+    return arrangements;
+
   g_autoptr (GDate) date = on != 0 ? safeguard_day_number_to_date (on) : NULL;
-  g_autoptr (SafeguardArea) area = safeguard_area_new (
-      name, request->catalogue, safeguard_moment_from_instant (safeguard_moment_end (&now)), error);
+  g_autoptr (SafeguardArea) area = safeguard_area_new (name, request->catalogue, now, error);
 
-  if (area != NULL)
-    return safeguard_area_arrangements (area, date, error);
-  safeguard_request_place (request, "policy", error);
+  if (area == NULL)
+    {
+      safeguard_request_place (request, "policy", error);
+      return NULL;
+    }
+  arrangements = safeguard_area_arrangements (area, date, error);
+  if (arrangements != NULL)
+    keep (request->door, area, on, arrangements);
 
-  return NULL;
+  return arrangements;
 }
 
 /* The arrangements, or their answer if the request has a question. (transfer full) */

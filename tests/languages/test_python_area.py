@@ -354,6 +354,13 @@ class ArrangementsTest(unittest.TestCase):
         self.assertEqual(by_id(rules.review_steps)['rapid-review'].limit, '15 working days')
         self.assertEqual({share.pence for share in rules.shares}, {0})
 
+    def test_one_request_does_not_get_the_arrangements_of_the_last(self):
+        asked = [('stockport', NOW, None), ('stockport', NOW, None), ('rutland', NOW, None),
+                 ('rutland', NOW, '2016-01-01'), ('rutland', NOW, None), ('rutland', '2016-01-01T09:00', None)]
+        bases = [safeguard.ask('arrangements', policy=name, now=now, on=on, attribute='basis')['value']
+                 for name, now, on in asked]
+        self.assertEqual(bases, ['expired', 'expired', 'model', 'guidance', 'model', 'guidance'])
+
     def test_the_basis_follows_the_date(self):
         for area, on, basis in ((self.stockport, '2011-01-01', 'local'), (self.stockport, None, 'expired'),
                                 (AREA, '2016-01-01', 'guidance'), (AREA, None, 'model')):
