@@ -22,7 +22,8 @@ class Route(NamedTuple):
     def get_key(self, member: str) -> str:
         """The member's name in the library's request, or '' if it is not passed on."""
         now = 'today' if self.request['verb'] == 'diary' else 'now'
-        return {'area': 'policy', 'record': 'input', 'records': 'inputs', 'table': '', 'now': now}.get(member, member)
+        keys = {'area': 'policy', 'record': 'input', 'facts': 'input', 'records': 'inputs', 'table': '', 'now': now}
+        return keys.get(member, member)
 
 
 CHECKLIST_COLUMNS = 'id name section state urgency who due due_at suggested done act subject'.split()
@@ -33,11 +34,17 @@ INSTEAD = {'type': 'events'}
 
 # A record has no listed properties, so that no generated client drops the fields of its events.
 RECORD = {'type': 'object', 'description': 'The whole record. Store it, and send it back unchanged.'}
+FACT_IDS = {'type': 'array', 'items': {'type': 'string'}}
 
 # These replace or add to the members of safeguard-request.schema.json.
 MEMBERS: dict[str, Json] = {
     'area': {'description': 'The council, by its name or id.'},
     'record': RECORD,
+    'facts': {'type': 'object', 'description': 'What is known about the child. Any other fact is unknown.',
+              'required': ['present'],
+              'properties': {'present': {**FACT_IDS, 'description': 'The ids of the facts that are true.'},
+                             'absent': {**FACT_IDS, 'description': 'The ids of the facts that are known to be false.'},
+                             'age': {'type': 'integer', 'description': "The child's age in years."}}},
     'source': {**RECORD, 'description': 'The record to update from.'},
     'relation': {'description': 'For two concerns: `same-child` or `sibling`.'},
     'records': {'items': RECORD, 'description': 'The records, from any areas.'},
@@ -135,6 +142,9 @@ ROUTES = [
           'records* at from to owner', MANY, 'due_rows'),
     Route('/v1/due/csv', 'getDueCsv', 'List due dates as CSV', 'text/csv', DIARY,
           'records* at from to owner', MANY, 'due_csv'),
+    Route('/v1/level', 'findLevel', 'Find the level of need and the duty, without advice', 'level-answer',
+          {'verb': 'level'}, 'area* facts*',
+          {'area': 'rutland', 'facts': {'present': ['significant-harm'], 'absent': ['immediate-danger'], 'age': 7}}),
     Route('/v1/arrangements', 'getArrangements', "Read an area's arrangements", 'arrangements',
           {'verb': 'arrangements'}, 'area* on attribute whole body act matter query',
           {'area': 'leeds', 'attribute': 'levels'}),

@@ -236,6 +236,16 @@ test('an object is read or rejected', async () => {
   assert.equal(record.events.at(-1).at, '2026-07-02');
 });
 
+test('the level alone', async () => {
+  const area = await Area.open('rutland');
+  assert.deepEqual(area.findLevel(['significant-harm'], ['immediate-danger'], 7), {danger: 'no', duty: 'section-47',
+    level: 4, name: 'Child protection', suggested: true, suggestedLevel: null, suggestedName: null});
+  assert.equal(area.findLevel(['immediate-danger']).danger, 'yes');
+  assert.throws(() => area.findLevel(), {code: 'missing-key'});
+  assert.throws(() => area.findLevel(['nelgect']), {code: 'unknown-fact'});
+  assert.throws(() => area.findLevel(['immediate-danger'], null, NaN), error => Boolean(error.danger));
+});
+
 test('arrangements', async () => {
   const rules = (await Area.open('stockport')).arrangements({on: '2019-10-01'});
   const written = JSON.parse(JSON.stringify(rules));

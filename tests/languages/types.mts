@@ -53,6 +53,8 @@ import {Area} from 'libsafeguard';
 
 export async function listDue(): Promise<string[]> {
   const area: Area = await Area.open('leeds', {now: new Date()});
+  const level: number | null = area.findLevel(['neglect'], ['immediate-danger'], 7).level;
+  console.log(level);
   const incident = area.create('incident', 'r-1');
   const aware = incident.add('authority-aware', {at: '2026-12-12', by: 'local-authority'});
   incident.correct(aware, 'Wrong date entered', {at: '2026-12-21'});
