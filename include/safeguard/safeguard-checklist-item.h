@@ -101,5 +101,9 @@ SAFEGUARD_AVAILABLE_IN_1_13
 GVariant *safeguard_checklist_item_get_fields (SafeguardChecklistItem *self);
 SAFEGUARD_AVAILABLE_IN_1_13
 GListModel *safeguard_checklist_item_get_outcomes (SafeguardChecklistItem *self);
+SAFEGUARD_AVAILABLE_IN_1_16
+const char *const *safeguard_checklist_item_get_asks (SafeguardChecklistItem *self);
+SAFEGUARD_AVAILABLE_IN_1_16
+const char *safeguard_checklist_item_get_corrects (SafeguardChecklistItem *self);
 
 G_END_DECLS

@@ -17,7 +17,10 @@
 static gboolean
 takes_step_done (const SafeguardItemParts *item)
 {
-  return item->act == NULL || g_str_equal (item->act, SAFEGUARD_EVENT_STEP_DONE);
+  if (item->act == NULL)
+    return item->corrects == NULL || !safeguard_item_parts_is_open (item);
+
+  return g_str_equal (item->act, SAFEGUARD_EVENT_STEP_DONE);
 }
 
 /* Such a tick ends a task without doing it, so it is never the form's default. */
@@ -144,12 +147,20 @@ append_ids (GString *text, const char *opening, const GPtrArray *ids)
     g_string_append_c (text, '.');
 }
 
+static void
+add_once (GPtrArray *ids, const char *id)
+{
+  if (!g_ptr_array_find_with_equal_func (ids, id, g_str_equal, NULL))
+    g_ptr_array_add (ids, (gpointer)id);
+}
+
 /* (transfer full) */
 static char *
 add_open_steps (const SafeguardPlan *plan, const char *notice)
 {
   g_autoptr (GPtrArray) steps = g_ptr_array_new ();
   g_autoptr (GPtrArray) events = g_ptr_array_new ();
+  g_autoptr (GPtrArray) entries = g_ptr_array_new ();
   GString *text = g_string_new (notice);
 
   for (guint i = 0; i < plan->items->len; i++)
@@ -160,8 +171,10 @@ add_open_steps (const SafeguardPlan *plan, const char *notice)
         continue;
       if (takes_step_done (item))
         g_ptr_array_add (steps, (gpointer)item->id);
-      else if (!g_ptr_array_find_with_equal_func (events, item->act, g_str_equal, NULL))
-        g_ptr_array_add (events, (gpointer)item->act);
+      else if (item->act != NULL)
+        add_once (events, item->act);
+      else
+        add_once (entries, item->corrects);
     }
   append_ids (text,
               steps->len == 1 ? "The open step that it can name is"
@@ -171,7 +184,8 @@ add_open_steps (const SafeguardPlan *plan, const char *notice)
               steps->len > 0 ? "The other open steps are recorded with"
                              : "The open steps are recorded with",
               events);
-  if (steps->len + events->len == 0)
+  append_ids (text, "To give the missing answer, correct", entries);
+  if (steps->len + events->len + entries->len == 0)
     g_string_append (text, " No step is open.");
 
   return g_string_free (text, FALSE);

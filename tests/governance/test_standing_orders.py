@@ -133,7 +133,7 @@ class UntimedBusiness(unittest.TestCase):
                 record = hold()
                 for type, fields in order:
                     record.add(type, **fields)
-                self.assertEqual((tasks(record), outcomes(record)), (['confirm-decision/d'], ['carried']))
+                self.assertEqual((tasks(record), outcomes(record)), (['missing-time/d'], ['carried']))
                 self.assertIn(('Renew the contract', False), decisions(record, 'what', 'taken'))
 
     def test_a_time_after_the_arrival_settles_it(self):
@@ -155,7 +155,7 @@ class UntimedBusiness(unittest.TestCase):
             record.add('arrived', by='D', time='10:40')
             decision = record.add('decision', what='End the newsletter')
             self.assertEqual((tasks(record), decisions(record, 'outcome')),
-                             ([f'confirm-decision/{decision}'], [('Not known',)]))
+                             ([f'missing-time/{decision}'], [('Not known',)]))
             record.correct(decision, 'Time added', time=time)
             self.assertEqual((tasks(record), decisions(record, 'taken', 'to_confirm')), expected)
 
@@ -397,7 +397,7 @@ class Deputies(unittest.TestCase):
         deputy = record.events[-1].id
         record.add('vote', decision='decision', **AGREED)
         record.add('step-done', step='check-authority')
-        self.assertEqual((len(tasks(record)), decisions(record, 'taken')), (1, [(False,)]))
+        self.assertEqual((tasks(record), decisions(record, 'taken')), (['check-authority'], [(False,)]))
         record.correct(deputy, 'Checked', authority=False)
         self.assertEqual((quorate(record), tasks(record)), ('no', ['quorum']))
         self.assertNotIn('no effect', ' '.join(record.evaluate().summary.notices))

@@ -124,7 +124,7 @@ class Author:
 
     def task(self):
         task = self.pick(self.case.view.tasks or [None])
-        if task is None or task.act == 'facts':
+        if task is None or task.act in (None, 'facts'):
             return self.answer()
         return f'step-done step={task.id}' if task.act == 'step-done' else self.form(task.act)
 

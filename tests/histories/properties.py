@@ -35,7 +35,7 @@ def list_ways_on(case):
     endings = [offer for offer in case.offers if ENDING.search(offer) or offer == 'case-closed']
     return endings + ['immediate-danger-ended', 'seen-at-hospital'] * case.view.danger + [
         f'step-done step={task.id}' if task.act in ('step-done', 'report-decided') else special.get(task.act, task.act)
-        for task in case.view.tasks if task.act != 'note-reviewed']
+        for task in case.view.tasks if task.act not in (None, 'note-reviewed')]
 
 
 @functools.cache

@@ -97,7 +97,6 @@ class Orders(HistoryTest):
         self.expect('ask-when-order-ends', protected, order)
         self.expect('ask-when-order-ends', protected, 'police-protection-ended', order)
         self.expect('-ask-when-order-ends', f'{COUNCIL} abuse', order)
-        self.expect('-ask-when-order-ends', protected, order, 'tick ask-when-order-ends')
         answered = protected, f'{order} id=o; correct o until=2025-03-10'
         self.expect('-ask-when-order-ends', *answered)
         self.assertEqual(list_dates('emergency-protection-order', *answered), ['2025-03-10'])

@@ -51,8 +51,15 @@ await test('a checklist item has dates, and JSON.stringify() writes them', () =>
         act: item.id, done: null, due: '2026-12-30', id: 'notification-sent', name: item.name, section: item.section,
         state: 'due', subject: null, who: 'the local authority', suggested: false,
         to_do_label: item.toDoLabel, done_label: item.doneLabel, urgency: 'by', basis: 'law', citations: stored(item.citations),
-        started_by: 'e1', ended_by: null, ended_because: null, fields: {}, outcomes: [],
+        started_by: 'e1', ended_by: null, ended_because: null, fields: {}, outcomes: [], asks: [], corrects: null,
     });
+});
+
+await test('a task names the entry and the fields that answer it', () => {
+    const meeting = Area.open('leeds').create('meeting');
+    const vote = meeting.add('vote', {decision: 'approve-budget', 'local-authority': 'yes', health: 'yes'});
+    const task = meeting.evaluate().checklist.find(({id}) => id === `missing-vote/${vote}`);
+    assertEqual([task.act, task.corrects, task.asks], [null, vote, ['police']]);
 });
 
 await test('an outcome can be added with its own fields', () => {

@@ -121,6 +121,12 @@ read_item (SafeguardChecklistItem *item)
       g_list_model_get_n_items (safeguard_checklist_item_get_citations (item)));
   json_object_set_member (object, "fields",
                           json_gvariant_serialize (safeguard_checklist_item_get_fields (item)));
+
+  g_autoptr (GVariant) asks
+      = g_variant_ref_sink (g_variant_new_strv (safeguard_checklist_item_get_asks (item), -1));
+
+  json_object_set_member (object, "asks", json_gvariant_serialize (asks));
+  json_object_set_string_member (object, "corrects", safeguard_checklist_item_get_corrects (item));
   json_object_set_int_member (
       object, "outcomes", g_list_model_get_n_items (safeguard_checklist_item_get_outcomes (item)));
 

@@ -23,7 +23,8 @@ def describe(item):
     # JSON has a date under one name.
     members = {name: value for name, value in dict(item).items() if name != 'due_text'}
     return {**members, 'state': str(item.state), 'urgency': str(item.urgency), 'basis': str(item.basis),
-            'citations': len(item.citations), 'fields': item.fields, 'outcomes': len(item.outcomes)}
+            'citations': len(item.citations), 'fields': item.fields, 'outcomes': len(item.outcomes),
+            'asks': item.asks}
 
 
 def run(record, step):

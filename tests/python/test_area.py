@@ -396,6 +396,12 @@ class ChecklistTest(unittest.TestCase):
         self.assertEqual([item.subject for item in audit.evaluate().checklist
                           if item.act == task.act and item.state == 'due'], ['Elm School'])
 
+    def test_a_task_names_the_entry_and_the_fields_that_answer_it(self):
+        meeting = Safeguard.Area.open('leeds').create('meeting')
+        vote = meeting.add('vote', decision='approve-budget', local_authority='yes', health='yes')
+        task = next(item for item in meeting.evaluate().checklist if item.id == f'missing-vote/{vote}')
+        self.assertEqual((task.act, task.corrects, task.asks), (None, vote, ['police']))
+
     def test_an_item_has_dates_and_is_a_row(self):
         result = make_incident().evaluate()
         items = {item.id: item for item in result.checklist}
@@ -407,7 +413,7 @@ class ChecklistTest(unittest.TestCase):
             'who': 'the local authority', 'due': datetime.date(2026, 12, 30), 'suggested': False, 'done': None,
             'act': 'notification-sent', 'subject': None, 'to_do_label': notify.to_do_label,
             'done_label': notify.done_label, 'urgency': 'by', 'basis': 'law', 'started_by': aware.ended_by,
-            'ended_by': None, 'ended_because': None})
+            'ended_by': None, 'ended_because': None, 'corrects': None})
         self.assertEqual([dict(item) for item in pickle.loads(pickle.dumps(result)).checklist],
                          [dict(item) for item in result.checklist])
 

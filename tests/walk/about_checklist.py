@@ -141,7 +141,7 @@ def every_due_date_has_a_next_step(history: History) -> Faults:
 @invariant()
 def every_task_is_named_by_its_steps(history: History) -> Faults:
     steps = history.result.next_steps
-    tasks = {item.id for item in history.result.checklist if item.state in OPEN}
+    tasks = {item.id for item in history.result.checklist if item.state in OPEN and (item.act or not item.corrects)}
     for id in sorted(tasks ^ {id for step in steps for id in step.checklist_ids}):
         yield without_numbers(id), 'has no next step' if id in tasks else 'is not open'
 
@@ -169,7 +169,7 @@ def the_first_next_step_records_the_first_step(history: History) -> Faults:
     first = next((item for item in result.checklist
                   for step in result.summary.steps[:1] if item.id == step.checklist_id), None)
     acts = [step.act for step in result.next_steps if step.act != 'note-reviewed' or first and first.act == step.act]
-    if first and first.state in OPEN and acts[:1] != [first.act]:
+    if first and first.state in OPEN and (first.act or not first.corrects) and acts[:1] != [first.act]:
         yield str(first.act), str([step.act for step in result.next_steps])
 
 

@@ -99,6 +99,8 @@ safeguard_unnamed_child_propose (const SafeguardIncidentPlan *self)
                               .urgency = SAFEGUARD_URGENCY_NEXT,
                               .started_by = entry != NULL ? safeguard_event_get_id (entry) : NULL};
 
+  parts.corrects = parts.started_by;
+  parts.asks = SAFEGUARD_FIELD_CHILD;
   safeguard_incident_item_complete (&parts, tick);
   if (tick == NULL && (entry == NULL || self->is_closed))
     {

@@ -174,8 +174,30 @@ has_settled_all (SafeguardResult *result)
   return has_any;
 }
 
-/* The question about a substitute has its own id, so that its tick never deals with a quorum that
- * turns out to have been missed. */
+/* The id of the last entry that records @attendee without saying whether they had authority. */
+static const char *
+find_attendance (SafeguardResult *result,
+                 SafeguardMeeting *meeting,
+                 const SafeguardAttendee *attendee)
+{
+  const GPtrArray *events = safeguard_history_get_events (result->context.history);
+  gconstpointer person = g_hash_table_lookup (meeting->people, attendee->person);
+
+  for (guint i = events->len; i-- > 0;)
+    {
+      const char *name = safeguard_event_peek_particular (events->pdata[i], "person");
+
+      if (safeguard_meeting_event_get_type_of (events->pdata[i]) == SAFEGUARD_MEETING_ATTENDED
+          && name != NULL && g_hash_table_lookup (meeting->people, name) == person
+          && safeguard_event_peek_particular (events->pdata[i], "authority") == NULL)
+        return safeguard_event_get_id (events->pdata[i]);
+    }
+
+  return NULL;
+}
+
+/* The question about a substitute has its own id, and takes no tick. A tick for the quorum still
+ * settles it, because the decisions have then been confirmed. */
 static void
 add_quorum_steps (SafeguardPlan *plan, SafeguardMeetingRuling *ruling, SafeguardItemParts quorum)
 {
@@ -190,6 +212,12 @@ add_quorum_steps (SafeguardPlan *plan, SafeguardMeetingRuling *ruling, Safeguard
       safeguard_meeting_add_step (plan, asks ? authority.id : quorum.id, NULL, NULL, quorum);
       if (!g_hash_table_contains (done, authority.id))
         return;
+    }
+  else
+    {
+      authority.corrects
+          = find_attendance (plan->result, ruling->meeting, ruling->answer.unconfirmed);
+      authority.asks = "authority";
     }
   safeguard_meeting_add_step (plan, authority.id, NULL, NULL, authority);
 }

@@ -92,7 +92,9 @@ add_to_vote (const Vote *self, const char *rule, SafeguardEvent *done, Safeguard
   parts.id = id;
   parts.to_do_label = named != NULL ? named : parts.to_do_label;
   parts.section = "Decisions";
-  parts.subject = parts.act != NULL ? safeguard_event_get_id (self->event) : NULL;
+  parts.subject = parts.act != NULL && !g_str_equal (parts.act, SAFEGUARD_EVENT_STEP_DONE)
+                      ? safeguard_event_get_id (self->event)
+                      : NULL;
   parts.started_by = safeguard_event_get_id (self->event);
   /* The duty to notify is the law, even if the vote is only suggested. */
   parts.citations
@@ -174,8 +176,7 @@ waits_for_authority (SafeguardResult *result, GHashTable *done)
   SafeguardMeetingRuling *meeting = safeguard_result_get_meeting (result);
 
   return meeting != NULL && meeting->answer.unconfirmed != NULL
-         && !g_hash_table_contains (done, SAFEGUARD_MEETING_STEP_QUORUM)
-         && !g_hash_table_contains (done, SAFEGUARD_MEETING_STEP_AUTHORITY);
+         && !g_hash_table_contains (done, SAFEGUARD_MEETING_STEP_QUORUM);
 }
 
 static gboolean
@@ -191,25 +192,53 @@ is_covered_by_quorum_step (const Vote *self)
          && meeting->answer.answer == SAFEGUARD_QUORATE_NO;
 }
 
+static gboolean
+is_step_done (const Vote *self, const char *rule)
+{
+  g_autofree char *id = safeguard_item_make_id (rule, safeguard_event_get_id (self->event), NULL);
+
+  return g_hash_table_contains (self->done, id);
+}
+
+/* Returns the task that asks for the time of the entry @untimed. The @confirmation then waits, for
+ * anyone who cannot find that time. */
+static SafeguardItemParts
+ask_for_time (SafeguardItemParts *confirmation, const char *untimed)
+{
+  SafeguardItemParts question = *confirmation;
+
+  question.corrects = untimed;
+  question.asks = SAFEGUARD_FIELD_TIME;
+  confirmation->state = SAFEGUARD_ITEM_STATE_LATER;
+  confirmation->act = SAFEGUARD_EVENT_STEP_DONE;
+  confirmation->to_do_label
+      = "If nobody knows the time, confirm the decision at a quorate meeting.";
+
+  return question;
+}
+
 /* @step is NULL unless the quorum leaves the vote in doubt. */
 static void
 add_confirmation (const Vote *self, const SafeguardSummaryStep *step)
 {
   gboolean is_in_doubt = self->ruling->outcome != self->ruling->counted;
   gboolean is_covered = is_in_doubt && is_covered_by_quorum_step (self);
+  const char *untimed = safeguard_meeting_find_untimed (self->plan->result, self->event);
   g_autofree char *ask_time
-      = safeguard_meeting_needs_time (self->plan->result, self->event)
-            ? safeguard_plan_word_step (self->plan, "missing-time", "do-vote", NULL)
+      = untimed != NULL
+            ? safeguard_plan_word_step (self->plan, SAFEGUARD_MEETING_STEP_TIME, "do-vote", NULL)
             : NULL;
   const char *check
       = step != NULL ? step->act : "Check who was present before you act on the vote.";
+  SafeguardItemParts parts = {.to_do_label = ask_time != NULL ? ask_time : check,
+                              .state = is_in_doubt && !is_covered ? SAFEGUARD_ITEM_STATE_DUE
+                                                                  : SAFEGUARD_ITEM_STATE_NOT_NEEDED,
+                              .ended_because = is_covered ? COVERED : UNAFFECTED};
 
-  add_to_vote (self, SAFEGUARD_VOTE_STEP_CONFIRM, NULL,
-               (SafeguardItemParts){.to_do_label = ask_time != NULL ? ask_time : check,
-                                    .state = is_in_doubt && !is_covered
-                                                 ? SAFEGUARD_ITEM_STATE_DUE
-                                                 : SAFEGUARD_ITEM_STATE_NOT_NEEDED,
-                                    .ended_because = is_covered ? COVERED : UNAFFECTED});
+  if (untimed != NULL && parts.state == SAFEGUARD_ITEM_STATE_DUE
+      && !is_step_done (self, SAFEGUARD_VOTE_STEP_CONFIRM))
+    add_to_vote (self, SAFEGUARD_MEETING_STEP_TIME, NULL, ask_for_time (&parts, untimed));
+  add_to_vote (self, SAFEGUARD_VOTE_STEP_CONFIRM, NULL, parts);
 }
 
 static SafeguardEvent *
@@ -230,19 +259,11 @@ find_sign_off (SafeguardVote *vote)
   return NULL;
 }
 
-static gboolean
-is_step_done (const Vote *self, const char *rule)
+/* The voters who have no ballot and did not stand aside. (transfer container) */
+static char **
+list_missing_voters (const SafeguardVote *vote)
 {
-  g_autofree char *id = safeguard_item_make_id (rule, safeguard_event_get_id (self->event), NULL);
-
-  return g_hash_table_contains (self->done, id);
-}
-
-/* The voters who have no ballot and did not stand aside. (transfer full) */
-static char *
-name_missing_voters (const SafeguardVote *vote)
-{
-  g_autoptr (GPtrArray) ids = g_ptr_array_new ();
+  GPtrArray *ids = g_ptr_array_new ();
 
   for (char **voter = vote->rule->voters; *voter != NULL; voter++)
     {
@@ -260,7 +281,7 @@ name_missing_voters (const SafeguardVote *vote)
     }
   g_ptr_array_add (ids, NULL);
 
-  return safeguard_governance_list_briefly (vote->governance, (const char *const *)ids->pdata);
+  return (char **)g_ptr_array_free (ids, FALSE);
 }
 
 /* A vote on notifying has its own step for this. */
@@ -278,7 +299,10 @@ add_missing_vote (const Vote *self)
   const char *about = vote->rule->about != NULL ? vote->rule->about : "the decision";
   g_autofree char *line = subject != NULL ? safeguard_actions_make_line (subject) : NULL;
   g_autofree char *quoted = line != NULL ? g_strdup_printf ("'%s'", line) : NULL;
-  g_autofree char *voters = name_missing_voters (vote);
+  g_autofree char **ids = list_missing_voters (vote);
+  g_autofree char *fields = g_strjoinv (" ", ids);
+  g_autofree char *voters
+      = safeguard_governance_list_briefly (vote->governance, (const char *const *)ids);
   const char *const values[]
       = {"{subject}", quoted != NULL ? quoted : about, "{voters}", voters, NULL};
   g_autofree char *to_do
@@ -287,6 +311,8 @@ add_missing_vote (const Vote *self)
 
   add_to_vote (self, STEP_MISSING_VOTE, NULL,
                (SafeguardItemParts){.to_do_label = to_do,
+                                    .corrects = safeguard_event_get_id (self->event),
+                                    .asks = fields,
                                     .state = is_unknown ? SAFEGUARD_ITEM_STATE_DUE
                                                         : SAFEGUARD_ITEM_STATE_NOT_NEEDED,
                                     .ended_because = "The recorded votes decide the outcome."});
@@ -376,23 +402,30 @@ add_decision (SafeguardPlan *plan, const SafeguardMeetingDecision *decision, GHa
 
   g_autofree char *line = safeguard_actions_make_line (decision->what);
   const char *const values[] = {"{decision}", line, NULL};
-  gboolean needs_time = safeguard_meeting_needs_time (plan->result, decision->event);
+  const char *untimed = safeguard_meeting_find_untimed (plan->result, decision->event);
   gboolean is_due
       = is_unknown && decision->settled == 0 && !waits_for_authority (plan->result, done);
   g_autofree char *to_do = safeguard_plan_word_step (
-      plan, needs_time ? "missing-time" : "unknown-quorum", "do", values);
+      plan, untimed != NULL ? SAFEGUARD_MEETING_STEP_TIME : "unknown-quorum", "do", values);
+  SafeguardItemParts parts
+      = {.id = id,
+         .section = "Decisions",
+         .state = is_due ? SAFEGUARD_ITEM_STATE_DUE : SAFEGUARD_ITEM_STATE_NOT_NEEDED,
+         .to_do_label = to_do,
+         .started_by = event,
+         .ended_because = decision->settled != 0  ? SETTLED
+                          : decision->is_in_doubt ? COVERED
+                                                  : UNAFFECTED};
 
-  safeguard_meeting_add_step (
-      plan, SAFEGUARD_VOTE_STEP_CONFIRM, values, NULL,
-      (SafeguardItemParts){.id = id,
-                           .section = "Decisions",
-                           .state
-                           = is_due ? SAFEGUARD_ITEM_STATE_DUE : SAFEGUARD_ITEM_STATE_NOT_NEEDED,
-                           .to_do_label = to_do,
-                           .started_by = event,
-                           .ended_because = decision->settled != 0  ? SETTLED
-                                            : decision->is_in_doubt ? COVERED
-                                                                    : UNAFFECTED});
+  if (untimed != NULL && is_due && !g_hash_table_contains (done, id))
+    {
+      g_autofree char *own_id = safeguard_item_make_id (SAFEGUARD_MEETING_STEP_TIME, event, NULL);
+      SafeguardItemParts question = ask_for_time (&parts, untimed);
+
+      question.id = own_id;
+      safeguard_meeting_add_step (plan, SAFEGUARD_MEETING_STEP_TIME, values, NULL, question);
+    }
+  safeguard_meeting_add_step (plan, SAFEGUARD_VOTE_STEP_CONFIRM, values, NULL, parts);
 }
 
 static void

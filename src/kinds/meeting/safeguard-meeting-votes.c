@@ -247,12 +247,32 @@ place (const Reader *self, SafeguardEvent *event, guint n_before)
                                         n_before);
 }
 
+/* Prefers the business itself, and then an arrival or departure that changed the quorum. */
+static const char *
+find_untimed (const Reader *self, SafeguardEvent *event, SafeguardSpells spells)
+{
+  const SafeguardSitting *sitting = self->sitting;
+  SafeguardEvent *found = event;
+
+  for (guint i = spells.first; has_time (self, event) && i < spells.last; i++)
+    {
+      SafeguardEvent *movement = safeguard_sitting_get_cause (sitting, i + 1);
+
+      if (!has_time (self, movement)
+          && (found == event || sitting->answers[i] != sitting->answers[i + 1]))
+        found = movement;
+    }
+
+  return safeguard_event_get_id (found);
+}
+
 static SafeguardQuorate
 find_quorum (const Reader *self, SafeguardEvent *event, SafeguardSpells spells)
 {
   if (self->sitting->run_ends[spells.first] < spells.last)
-    g_hash_table_add (g_object_get_data (G_OBJECT (self->result), UNPLACED_KEY),
-                      (gpointer)safeguard_event_get_id (event));
+    g_hash_table_insert (g_object_get_data (G_OBJECT (self->result), UNPLACED_KEY),
+                         (gpointer)safeguard_event_get_id (event),
+                         (gpointer)find_untimed (self, event, spells));
 
   return safeguard_sitting_get_quorum (self->sitting, spells);
 }
@@ -299,11 +319,11 @@ safeguard_meeting_get_decision_quorum (SafeguardResult *result, SafeguardEvent *
                                                 safeguard_event_get_id (decision)));
 }
 
-gboolean
-safeguard_meeting_needs_time (SafeguardResult *result, SafeguardEvent *event)
+const char *
+safeguard_meeting_find_untimed (SafeguardResult *result, SafeguardEvent *event)
 {
-  return g_hash_table_contains (g_object_get_data (G_OBJECT (result), UNPLACED_KEY),
-                                safeguard_event_get_id (event));
+  return g_hash_table_lookup (g_object_get_data (G_OBJECT (result), UNPLACED_KEY),
+                              safeguard_event_get_id (event));
 }
 
 gboolean
@@ -331,7 +351,7 @@ add_decision (const Reader *self, SafeguardEvent *event, guint n_before)
   if (safeguard_meeting_event_get_type_of (event) == SAFEGUARD_MEETING_DECISION_CONFIRMED
       && !safeguard_meeting_can_confirm (self->result, event))
     safeguard_unused_events_add (self->result, event,
-                                 safeguard_meeting_needs_time (self->result, event)
+                                 safeguard_meeting_find_untimed (self->result, event) != NULL
                                      ? "the quorum changed during the meeting and a time is missing"
                                      : "the record does not show that this meeting was quorate");
 }
