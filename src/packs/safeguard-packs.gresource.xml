@@ -89,6 +89,7 @@
   <gresource prefix="/org/safeguard/defaults">
     <file alias="england-casework.yaml">defaults/england-casework.yaml</file>
     <file alias="incident-casework.yaml">defaults/incident-casework.yaml</file>
+    <file alias="calendar-titles.yaml">defaults/calendar-titles.yaml</file>
     <file alias="entry-names.yaml">defaults/entry-names.yaml</file>
     <file alias="form-groups.yaml">defaults/form-groups.yaml</file>
     <file alias="other-names.yaml">defaults/other-names.yaml</file>

@@ -10,12 +10,14 @@ import unittest
 from datetime import date
 
 import safeguard
+import yaml
 from history import HERE, KINDS
 from user import NOTIFIABLE, choices_of, fill
 
 DAY, NOW = date(2026, 10, 5), '2026-10-07T12:00'
 PACKS = [str(HERE / 'siblings.yaml')]
 AREA, DOOR = safeguard.Area.open('rutland', packs=PACKS, now=NOW), safeguard.Door(PACKS)
+TITLES = HERE.parents[1] / 'src' / 'packs' / 'defaults' / 'calendar-titles.yaml'
 NAME = 'Zelda Quillon'
 # A list must show which action it means.
 IDS = ('action', 'recommendation')
@@ -130,15 +132,40 @@ class MarkedNames(unittest.TestCase):
         self.assertEqual(re.findall(r'.{0,60}zelda.{0,60}', page, re.IGNORECASE), [])
 
 
+def list_titles(record):
+    calendar = ask_diary([json.loads(record.to_json())])['icalendar'].replace('\r\n ', '')
+    return re.findall(r'SUMMARY:(?!Done|No longer)(?:Suggested: )?(.*) \(record', calendar)
+
+
 class WhatHappened(unittest.TestCase):
     def test_a_calendar_has_only_the_kind_of_work(self):
-        titles = 'Assessment|Decision|Meeting|Plan|Report|Review|Visit|Task|Time limit|Action A\\d'
+        listed = yaml.safe_load(TITLES.read_text(encoding='utf-8'))
+        titles = '|'.join([*listed['tasks'], *listed['words'], 'Task', 'Time limit', 'Action A\\d'])
+        self.assertNotRegex(titles.lower(), 'protect|death|harm|care|foster|rapid|abuse|missing|health|panel|order')
         for kind in 'concern', 'incident':
             with self.subTest(kind):
                 for event in list_events(diary_of(kind)['icalendar']):
                     self.assertRegex(event,
                                      rf'\nSUMMARY:([A-Za-z ]+: )*({titles})(: .*|\\, date assumed)? \(record r\d+\)')
                     self.assertNotRegex(event, 'Timescale:|Counted from|Source:')
+
+    def test_each_agency_is_named_in_its_own_task(self):
+        record = AREA.create('incident', 'r1')
+        for event in 'authority-aware', 'partners-aware', 'notification-sent':
+            record.add(event, at=str(DAY))
+        record.add('information-requested', at=str(DAY), agencies='police; health')
+        titles = list_titles(record)
+        self.assertEqual(len({title for title in titles if title.startswith('Send information: ')}), 2)
+        self.assertIn('Send information: the police', titles)
+        self.assertIn('Send a report', titles)
+        self.assertNotIn('Task', titles)
+
+    def test_seeing_the_child_is_not_the_assessment(self):
+        record = AREA.create('concern', 'r1')
+        record.add('facts', at=str(DAY), record_keeper='social-worker', age=9, immediate_danger=False)
+        for event in 'referral-received', 'referral-decided':
+            record.add(event, at=str(DAY))
+        self.assertEqual(sorted(list_titles(record)), ['Complete an assessment', 'See the child'])
 
     def test_an_action_keeps_its_reference(self):
         for kind in 'concern', 'incident':

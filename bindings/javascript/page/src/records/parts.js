@@ -64,7 +64,8 @@ export async function listDue(files, options, tools) {
  * @param {string | null} [owner] the agency whose own calendar it is
  */
 export async function saveCalendar(files, id, tools, owner = null) {
-  const diary = await listDue(files, {stamp: tools.now(), icalendar: true, owner}, tools);
+  // A calendar program takes the later of two files by its stamp, so that needs its seconds.
+  const diary = await listDue(files, {stamp: new Date().toISOString(), icalendar: true, owner}, tools);
   saveFile(fileName(['due-dates', id, owner], 'ics', tools), diary.icalendar, 'text/calendar');
 }
 
