@@ -68,6 +68,14 @@ status:
   reading: libsafeguard's own interpretation of the Act, and of public web pages that agree with each other
   read: 2026-12-01
 
+definitions:
+  private-fostering:
+    name: Private fostering
+    says: >-
+      an arrangement, lasting or meant to last 28 days or more, for a child under 16 (or a disabled child under 18) to
+      live with and be cared for by someone who is not a parent or a close relative, and has no parental responsibility
+    cite: {document: children-act-1989, section: section 66}
+
 # A form asks for these before all that an area puts in an order of its own.
 order-of-questions:
   - immediate-danger

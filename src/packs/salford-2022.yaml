@@ -2893,7 +2893,7 @@ governance:
       cite: {document: arrangements, section: section 5.1, paragraph: Quality Assurance}
   reports:
     annual-report:
-      name: Annual report
+      name: Annual report (the safeguarding partners' yearly report)
       by: business-support
       contents: [work-undertaken, impact-on-outcomes]
       recipients: [executive, public]

@@ -3261,7 +3261,7 @@ governance:
 
   reports:
     annual-report:
-      name: Annual report
+      name: Annual report (the safeguarding partners' yearly report)
       by: safeguarding-partners
       contents:
         - effectiveness-of-arrangements

@@ -28,6 +28,18 @@ class Referral(DocumentTest):
         record = self.file('record.json', json.dumps({**SAMPLE, 'events': events}))
         return self.make('referral', record, '--at', '2026-12-16')
 
+    def test_it_names_the_route_and_the_referrer(self):
+        def compose_for_leeds(*events):
+            record = {**SAMPLE, 'area': 'leeds', 'events': [{'id': f'x{i}', 'at': '2026-12-16', **event}
+                                                            for i, event in enumerate(events)]}
+            return fields(self.make('referral', self.file('record.json', json.dumps(record)), '--at', '2026-12-16'))
+
+        for danger in False, True:
+            found = compose_for_leeds({'type': 'facts', 'record-keeper': 'childminder', 'immediate-danger': danger})
+            self.assertIn('Duty and Advice', found['Send to'])
+            self.assertIn('Childminder', found['Name, role and agency'])
+        self.assertNotIn('Childminder', compose_for_leeds({'type': 'facts', 'neglect': True})['Name, role and agency'])
+
     def test_each_entry_is_in_its_section(self):
         late_entry = {'type': 'referral-details', 'at': '2026-11-20', 'consent': 'refused'}
         document = self.compose(*SAMPLE['events'], late_entry)
