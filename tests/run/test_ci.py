@@ -94,17 +94,17 @@ class CiTest(unittest.TestCase):
         now, ahead, *others = map(int, (self.clone / 'years.txt').read_text().split())
         self.assertEqual((ahead - now, set(others)), (5, {now}))
 
-    def test_ci_fails_if_a_current_glib_does(self):
-        self.assertEqual(self.call('.ci/run', breaks='test-glib')[0], 1)
+    def test_a_release_fails_if_a_current_glib_does(self):
+        self.assertEqual(self.call('.ci/release-check', breaks='test-glib')[0], 1)
 
     def test_the_release_check_leaves_nothing_out(self):
         self.call('.ci/release-check')
         self.assertEqual(sorted(self.calls()[1:]),
                          ['packages', 'sanitizers', 'test --suite sweeps', 'test-debian 13', 'test-dotnet',
-                          'test-meson', 'test-newest', 'test-web'])
+                          'test-glib', 'test-meson', 'test-newest', 'test-web'])
 
     def test_steps_that_run_side_by_side_have_nothing_left_to_install(self):
-        source = (ROOT / 'run').read_text()
+        source = ''.join(path.read_text() for path in [ROOT / 'run', *ROOT.glob('.ci/commands/*.sh')])
         functions = dict(re.findall(r'^(\w+)\(\) \{\n(.*?)^\}', source, flags=re.M | re.S))
 
         def parts(name):

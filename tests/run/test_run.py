@@ -99,6 +99,7 @@ class RunTest(unittest.TestCase):
         write(top / 'bin', STAND_INS, script=True)
         for name in ('run', '.ci/tally.py', '.ci/requirements.txt'):
             shutil.copy(ROOT / name, self.clone / name)
+        shutil.copytree(ROOT / '.ci/commands', self.clone / '.ci/commands')
         # Without the alternatives after the names, the programs on this machine make no difference.
         lines = (ROOT / '.ci/packages.txt').read_text().splitlines()
         write(self.clone, {'.ci/packages.txt': ''.join(line.partition(' ')[0] + '\n' for line in lines)})
