@@ -44,6 +44,6 @@ verb_event_types() {
 
 verb_reference() {
   verb_build
-  LD_LIBRARY_PATH=$PWD/build/src PYTHONPATH=bindings/python python3 -B doc/reference.py
-  verb_shell /usr/bin/python3 -B doc/handle_events.py
+  LD_LIBRARY_PATH=$PWD/build/src PYTHONPATH=bindings/python python3 -B doc/scripts/reference.py
+  verb_shell /usr/bin/python3 -B doc/scripts/handle_events.py
 }

@@ -4,7 +4,7 @@
 Usage: check_links.py SOURCE-ROOT
 
 Links lead to files and headings of the tree, not to what is built of them. A function or a type goes by
-its C name, `safeguard_door_answer()` or `SafeguardDoor`; doc/pages.py makes links of those in the manual.
+its C name, `safeguard_door_answer()` or `SafeguardDoor`; doc/scripts/pages.py makes links of those in the manual.
 CONTRIBUTING.md and ARCHITECTURE.md may name private ones.
 Every page under doc/ is listed in doc/README.md, and in doc/meson.build unless it is in doc/hacking.
 """

@@ -23,7 +23,7 @@ WAYS = ('program', 'module', 'library')
 IMPORT = re.compile(r'^(?:from (\w+)[\w.]* import |import (\w+))', re.M)
 NEEDS = re.compile(r'^# Needs: (.+)', re.M)
 # Where the scripts are, from the tests' folder. Meson also runs a few generators, to check their output.
-SCRIPTS = ('*/*.py', '*/*/*.py', '*/*.sh', '../doc/*.py', '../bindings/*.py')
+SCRIPTS = ('*/*.py', '*/*/*.py', '*/*.sh', '../doc/*.py', '../doc/scripts/*.py', '../bindings/*.py')
 # The library cannot be built without these, and a compiler can have any name.
 BUILD_PARTS = ('running', 'http')
 

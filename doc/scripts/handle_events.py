@@ -14,7 +14,7 @@ import gi
 gi.require_version('Safeguard', '1')
 from gi.repository import GLib, Safeguard  # noqa: E402
 
-PAGE = pathlib.Path(__file__).resolve().parent / 'reference' / 'handle-events.md'
+PAGE = pathlib.Path(__file__).resolve().parents[1] / 'reference' / 'handle-events.md'
 INTRODUCTION = '''# The subject handles' events
 
 Give these to `safeguard_record_append()`, with their keys in the payload as a JSON object. The event itself has

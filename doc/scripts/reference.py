@@ -17,7 +17,7 @@ from typing import Any, Collection, Iterable, Iterator
 import owning_getters
 import safeguard
 
-ROOT = pathlib.Path(__file__).resolve().parents[1]
+ROOT = pathlib.Path(__file__).resolve().parents[2]
 PROCESS = '### process: '
 NOTICE = '<!-- Written by ./run reference. Do not edit. -->'
 EVENTS = '''# Event reference

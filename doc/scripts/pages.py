@@ -26,7 +26,7 @@ td:first-child { min-width: 8em; }
 td:first-child code { overflow-wrap: normal; word-break: normal; }
 </style>
 '''
-DOC = pathlib.Path(__file__).resolve().parent
+DOC = pathlib.Path(__file__).resolve().parents[1]
 CORE = '{http://www.gtk.org/introspection/core/1.0}'
 C = '{http://www.gtk.org/introspection/c/1.0}'
 FUNCTIONS = {f'{CORE}constructor': 'ctor', f'{CORE}method': 'method', f'{CORE}function': 'func'}
