@@ -29,6 +29,9 @@ class DueList {
     this.summary = answer.summary;
     this.incomplete = answer.incomplete;
     this.nRecords = answer.n_records;
+    this.teams = Object.freeze(answer.teams ?? []);
+    this.outOfDate = answer.out_of_date ?? null;
+    this.notChecked = answer.not_checked ?? null;
     this.#csv = answer.csv;
     Object.freeze(this);
   }
@@ -70,13 +73,16 @@ function readItem(item, index, all) {
  * @param {(verb: string, files: File[], options: object) => any} answerFiles
  * @param {string} now
  * @param {any} records
- * @param {any} when a time, or an object with `at` and `owner`
+ * @param {any} when a time, or an object with `at`, `owner` and `by`
  */
 function listDue(answerFiles, now, records, when) {
   const hasOptions = ['Object', 'Map'].includes(typeOf(when)) && !when.toJSON;
-  const {at, owner = null} = hasOptions ? checkOptions(when, ['at', 'owner']) : {at: when};
-  if (owner !== null && typeof owner !== 'string')
-    refuse('wrong-type', `expected a string, but found ${typeOf(owner)}`, 'owner');
+  const {at, owner = null, by = null} = hasOptions ? checkOptions(when, ['at', 'owner', 'by']) : {at: when};
+  const given = Object.entries({owner, by}).filter(([, value]) => value !== null);
+  for (const [name, value] of given) {
+    if (typeof value !== 'string')
+      refuse('wrong-type', `expected a string, but found ${typeOf(value)}`, name);
+  }
   const items = typeof records === 'object' && records !== null && Symbol.iterator in records ? [...records] : [records];
   const found = items.map(readItem);
   const files = found.flatMap(one => one.files);
@@ -87,7 +93,7 @@ function listDue(answerFiles, now, records, when) {
   const inputs = files.length === 0 ? {inputs: []}
     : {found: {'misnamed': found.flatMap(one => one.misnamed), 'other-files': found.reduce((n, one) => n + one.others, 0), nights}};
   return new DueList(answerFiles('diary', files,
-    {...inputs, ...owner === null ? {} : {owner}, 'model': true, 'today': now, 'at': at ?? now,
+    {...inputs, ...Object.fromEntries(given), 'model': true, 'today': now, 'at': at ?? now,
       'with-tables': true, 'with-csv': true, 'without-entries': true}),
   found.flatMap(one => one.paths ?? one.files.map(() => /** @type {string | Uint8Array | null} */ (null))));
 }

@@ -7,6 +7,11 @@
 gboolean safeguard_cli_wants_events (void);
 /* The --owner that `show` was given, or NULL. */
 const char *safeguard_cli_get_list_owner (void);
+/* The same for --by and --output. */
+const char *safeguard_cli_get_list_grouping (void);
+const char *safeguard_cli_get_list_workbook (void);
+/* Prints the `teams` of a diary. */
+void safeguard_cli_print_teams (JsonObject *answer, SafeguardPage *page);
 /* Whether the command is `show`, with a folder, several files or --owner. */
 gboolean safeguard_command_shows_many (const SafeguardCommand *command);
 /* Lists what is due in them, as text or as CSV. Returns the exit status. */

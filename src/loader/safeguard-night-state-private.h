@@ -13,6 +13,7 @@ typedef struct
   char *record; /* its id, or the place of a line that names no record */
   char *task;   /* urgent work that the rows call for; or NULL */
   gboolean has_danger;
+  char *task_id, *team, *worker; /* that work's checklist id, and whose it is. Each may be NULL */
 } SafeguardUnstoredRows;
 
 typedef struct
@@ -35,11 +36,11 @@ char *safeguard_night_state_to_json (const SafeguardNightState *self);
 void safeguard_night_state_clear (SafeguardNightState *self);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (SafeguardNightState, safeguard_night_state_clear)
 
-/* Copies the strings. */
-void safeguard_night_state_add_unstored (SafeguardNightState *self,
-                                         const char *record,
-                                         const char *task,
-                                         gboolean has_danger);
+/* Copies the strings. Returns the new element, so that the caller can set its other members. */
+SafeguardUnstoredRows *safeguard_night_state_add_unstored (SafeguardNightState *self,
+                                                           const char *record,
+                                                           const char *task,
+                                                           gboolean has_danger);
 /* Why a list for @day is out of date, with no full stop. Returns NULL if it is not.
  * (transfer full) */
 char *safeguard_night_state_explain (const SafeguardNightState *self, SafeguardDayNumber day);

@@ -299,6 +299,17 @@ test('the list of what is due', async () => {
   assert.throws(() => area.listDue([7]), {code: 'wrong-type'});
 });
 
+test('the list by team', async () => {
+  const area = await opened, record = await incident();
+  record.setExtra('x-team', 'North');
+  const due = area.listDue(record, {by: 'team'});
+  const row = due.rows.find(one => one.checklist_id === 'notification-sent');
+  assert.deepEqual([row.team, row.worker, row.days_late, due.outOfDate, due.notChecked], ['North', null, 14, null, null]);
+  assert.deepEqual(due.teams.map(one => [one.team, one.children[0].record]), [['North', 'r-1']]);
+  assert.throws(() => area.listDue(record, {by: 'worker'}), {code: 'wrong-value'});
+  assert.throws(() => area.listDue(record, {by: 7}), {code: 'wrong-type'});
+});
+
 test('a missing list of fields erases nothing, and only a null date means now', async () => {
   const record = await incident(), before = record.toJson();
   for (const only of [undefined, null, NaN]) {

@@ -62,6 +62,7 @@ export async function listDue(): Promise<string[]> {
   area.importRecord('incident', incident.events);
   area.create('incident').sync([{id: 1, type: 'authority-aware', at: '2026-12-21'}], {liveFrom: '2026-12-01'});
   area.listDue([incident], {owner: 'police'});
+  console.log(area.listDue([incident], {by: 'team'}).rows.map(row => row.last_seen));
   // @ts-expect-error: a list has one owner
   area.listDue([incident], {owner: ['police']});
   // @ts-expect-error: there is no such kind

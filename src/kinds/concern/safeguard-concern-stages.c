@@ -200,6 +200,12 @@ find_last_visit (const SafeguardCasework *casework)
   return last;
 }
 
+SafeguardDayNumber
+safeguard_concern_find_last_visit (SafeguardResult *result)
+{
+  return find_last_visit (safeguard_concern_peek_file (result)->casework);
+}
+
 /* (transfer full) */
 static char *
 fill_row (const SafeguardPlan *plan, const char *key, const char *stage, SafeguardDayNumber day)

@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "safeguard-allocation-private.h"
+
+#include "safeguard-event-private.h"
+
+#define TEAM "x-team"
+#define WORKER "x-worker"
+
+static const char *
+say (const SafeguardNode *value)
+{
+  return value != NULL && value->kind == SAFEGUARD_NODE_SCALAR && *value->text != '\0'
+                 && !safeguard_node_is_nothing (value)
+             ? value->text
+             : NULL;
+}
+
+const SafeguardNode *
+safeguard_record_peek_member (const SafeguardAreaRecord *record, const char *name)
+{
+  return record->extras != NULL
+             ? safeguard_node_get (safeguard_document_get_root (record->extras), name)
+             : NULL;
+}
+
+const char *
+safeguard_record_say_member (const SafeguardAreaRecord *record, const char *name)
+{
+  return say (safeguard_record_peek_member (record, name));
+}
+
+/* A worker does not follow the child to another team, unless the entry names them again. */
+static SafeguardAllocation
+read_entries (const GPtrArray *entries)
+{
+  SafeguardAllocation found = {};
+
+  for (guint i = 0; i < entries->len; i++)
+    {
+      const SafeguardNode *fields = safeguard_event_peek_payload (entries->pdata[i], NULL);
+      const char *team = say (safeguard_node_get (fields, TEAM));
+      const char *worker = say (safeguard_node_get (fields, WORKER));
+
+      if (worker != NULL || (team != NULL && found.team != NULL && !g_str_equal (team, found.team)))
+        found.worker = worker;
+      if (team != NULL)
+        found.team = team;
+    }
+
+  return found;
+}
+
+SafeguardAllocation
+safeguard_allocation_find (const SafeguardAreaRecord *record, const SafeguardResult *result)
+{
+  SafeguardAllocation own
+      = {safeguard_record_say_member (record, TEAM), safeguard_record_say_member (record, WORKER)};
+
+  if (own.team != NULL && own.worker != NULL)
+    return own;
+
+  SafeguardAllocation entered = read_entries (result->entries);
+
+  if (own.team == NULL)
+    own.team = entered.team;
+  if (own.worker == NULL && (entered.team == NULL || g_str_equal (entered.team, own.team)))
+    own.worker = entered.worker;
+
+  return own;
+}
+
+gboolean
+safeguard_allocation_changed_since (const SafeguardAreaRecord *record, gint64 instant)
+{
+  const char *text = safeguard_record_say_member (record, "x-team-since");
+  SafeguardMoment since;
+
+  return text != NULL && safeguard_moment_parse (text, NULL, &since, NULL)
+         && safeguard_moment_start (&since) >= instant;
+}

@@ -1,0 +1,126 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Each team's morning list, which is a view of the list of what is due. */
+#pragma once
+
+#include "safeguard-allocation-private.h"
+#include "safeguard-checklist-item-private.h"
+#include "safeguard-due-list-private.h"
+
+/* --- safeguard-team-cases.c: what the view needs from each record, besides its rows */
+
+/* Work that ended because the source lost a row. Each string belongs to the SafeguardTeamCases. */
+typedef struct
+{
+  SafeguardAllocation allocation; /* when it was lost */
+  const char *text;
+  const char *checklist_id; /* NULL for a stage */
+} SafeguardGoneWork;
+
+typedef struct
+{
+  SafeguardDueRecord record; /* it has no path */
+  SafeguardAllocation allocation;
+  SafeguardDayNumber last_seen; /* or 0 */
+  gboolean is_open, is_fed, is_child;
+  gboolean has_moved; /* from another team, since the last working day */
+  /* Each is NULL if it would be empty. The first two are sets of checklist ids. */
+  GHashTable *new_tasks, *queries;
+  GArray *gone; /* of SafeguardGoneWork */
+} SafeguardTeamCase;
+
+struct _SafeguardTeamCases
+{
+  GStringChunk *texts;
+  GPtrArray *all; /* of SafeguardTeamCase */
+  GHashTable *by_name;
+  GHashTable *fed_by_id;
+  /* Whether any typed record, and any fed one, already existed on the last working day. */
+  gboolean had_typed, had_fed;
+};
+
+SafeguardTeamCases *safeguard_team_cases_new (void);
+void safeguard_team_cases_free (SafeguardTeamCases *self);
+/* @record is a stored one that still has its result. */
+void safeguard_team_cases_add (SafeguardTeamCases *self, const SafeguardKeptRecord *record);
+/* Returns NULL if no such record was read. With no kind, it finds a fed record. */
+const SafeguardTeamCase *safeguard_team_cases_find (const SafeguardTeamCases *self,
+                                                    const SafeguardDueRecord *record);
+/* Whether there was a list to compare @one with. Nothing is new on the first morning. */
+gboolean safeguard_team_cases_can_compare (const SafeguardTeamCases *self,
+                                           const SafeguardTeamCase *one);
+/* These copy strings into @self. Each may be NULL. */
+const char *safeguard_team_cases_keep (SafeguardTeamCases *self, const char *text);
+SafeguardAllocation safeguard_team_cases_keep_allocation (SafeguardTeamCases *self,
+                                                          SafeguardAllocation allocation);
+/* Whether @item is overdue, or is for now or today. */
+gboolean safeguard_item_needs_action (const SafeguardItemParts *item);
+
+/* --- safeguard-team-gone.c */
+
+/* The SafeguardGoneWork of the week up to @result, or NULL if there is none. (transfer full) */
+GArray *safeguard_gone_work_list (SafeguardTeamCases *cases,
+                                  SafeguardAreaRecord *record,
+                                  SafeguardResult *result);
+
+/* --- safeguard-team-list.c */
+
+typedef enum
+{
+  SAFEGUARD_TEAM_CHANGE_NONE,
+  SAFEGUARD_TEAM_CHANGE_MOVED,
+  SAFEGUARD_TEAM_CHANGE_NEW,
+} SafeguardTeamChange;
+
+typedef struct
+{
+  const SafeguardDueRow *row;
+  const SafeguardDueRow *details; /* @row, or the task that @row is a warning about */
+  SafeguardTeamChange change;
+} SafeguardTeamTask;
+
+/* One child, or any other record. */
+typedef struct
+{
+  SafeguardDueRecord record;
+  const char *worker;
+  SafeguardDayNumber last_seen;
+  SafeguardTeamChange change;
+  GArray *tasks; /* of SafeguardTeamTask, with the worst first */
+} SafeguardTeamEntry;
+
+typedef struct
+{
+  const SafeguardTeamCase *from;
+  const SafeguardGoneWork *work;
+} SafeguardTeamGone;
+
+typedef struct
+{
+  const char *name;   /* NULL for "No team" */
+  GPtrArray *entries; /* of SafeguardTeamEntry, with the worst first */
+  GArray *gone;       /* of SafeguardTeamGone */
+  gboolean has_other_kinds;
+} SafeguardTeam;
+
+/* It borrows from the list and the records that it was made from. */
+typedef struct
+{
+  const SafeguardDueRecords *gathered;
+  GPtrArray *teams;             /* of SafeguardTeam, in order of name, and then "No team" */
+  GPtrArray *stale;             /* the SafeguardDueRows about folders that are out of date */
+  guint n_queries;              /* the data queries and `check` rows, which no team is given */
+  gboolean has_unplaced_danger; /* in a record that was not read, and whose team is not known */
+} SafeguardTeamList;
+
+/* @gathered must have `team_cases`. */
+SafeguardTeamList *safeguard_team_list_new (SafeguardDueList *list,
+                                            const SafeguardDueRecords *gathered);
+void safeguard_team_list_free (SafeguardTeamList *self);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardTeamList, safeguard_team_list_free)
+
+/* --- safeguard-team-output.c */
+
+/* Adds the `input` of each row's record to @inputs, as a guint. (transfer full) */
+SafeguardListing *safeguard_team_list_to_listing (const SafeguardTeamList *self, GArray *inputs);
+/* Adds the members `teams` and `n_queries`. */
+void safeguard_team_list_write (const SafeguardTeamList *self, SafeguardJson *json);

@@ -1,0 +1,250 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Groups the pressing rows of a list by team and by child, and keeps their order. */
+#include "safeguard-team-list-private.h"
+
+#include "safeguard-list-private.h"
+#include "safeguard-task-private.h"
+
+typedef struct
+{
+  SafeguardTeamList *list;
+  const SafeguardTeamCases *cases;
+  GHashTable *teams;   /* from a name, or "" */
+  GHashTable *entries; /* from a SafeguardTeamCase or a SafeguardUnreadable */
+  GHashTable *unread;  /* from the source of a row to its SafeguardUnreadable */
+} Grouping;
+
+static void
+free_entry (gpointer data)
+{
+  SafeguardTeamEntry *self = data;
+
+  g_array_unref (self->tasks);
+  g_free (self);
+}
+
+static void
+free_team (gpointer data)
+{
+  SafeguardTeam *self = data;
+
+  g_ptr_array_unref (self->entries);
+  g_array_unref (self->gone);
+  g_free (self);
+}
+
+void
+safeguard_team_list_free (SafeguardTeamList *self)
+{
+  g_ptr_array_unref (self->teams);
+  g_ptr_array_unref (self->stale);
+  g_free (self);
+}
+
+static SafeguardTeam *
+ensure_team (const Grouping *self, const char *name)
+{
+  const char *key = name != NULL ? name : "";
+  SafeguardTeam *team = g_hash_table_lookup (self->teams, key);
+
+  if (team != NULL)
+    return team;
+  team = g_new (SafeguardTeam, 1);
+  *team = (SafeguardTeam){name, g_ptr_array_new_with_free_func (free_entry),
+                          g_array_new (FALSE, FALSE, sizeof (SafeguardTeamGone))};
+  g_hash_table_insert (self->teams, (gpointer)key, team);
+  g_ptr_array_add (self->list->teams, team);
+
+  return team;
+}
+
+/* (transfer container) */
+static GHashTable *
+index_unread (const SafeguardDueRecords *gathered)
+{
+  GHashTable *unread = g_hash_table_new (NULL, NULL);
+
+  for (guint i = 0; i < gathered->unused.unreadable->len; i++)
+    g_hash_table_add (unread, gathered->unused.unreadable->pdata[i]);
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardAlarm, alarm, gathered->alarms)
+    if (alarm->unreadable != NULL)
+      g_hash_table_insert (unread, (gpointer)alarm, (gpointer)alarm->unreadable);
+
+  return unread;
+}
+
+static gboolean
+is_warning (const SafeguardDueRow *row)
+{
+  return row->state == SAFEGUARD_DUE_STATE_DANGER || row->state == SAFEGUARD_DUE_STATE_URGENT;
+}
+
+static gboolean
+is_pressing (const SafeguardDueRow *row)
+{
+  return row->state <= SAFEGUARD_DUE_STATE_TODAY || row->is_protective;
+}
+
+/* @ids may be NULL. */
+static gboolean
+has_task (GHashTable *ids, const SafeguardDueRow *row)
+{
+  return ids != NULL && row->checklist_id != NULL && g_hash_table_contains (ids, row->checklist_id);
+}
+
+/* @one and @unread may be NULL. A stored record stays with its team until a sync is accepted. */
+static SafeguardTeamEntry *
+ensure_entry (const Grouping *self,
+              const SafeguardDueRow *row,
+              const SafeguardTeamCase *one,
+              const SafeguardUnreadable *unread)
+{
+  gconstpointer key = one != NULL      ? (gconstpointer)one
+                      : unread != NULL ? (gconstpointer)unread
+                                       : row->record.id;
+  SafeguardTeamEntry *entry = g_hash_table_lookup (self->entries, key);
+
+  if (entry != NULL)
+    return entry;
+
+  SafeguardAllocation allocation = one != NULL ? one->allocation : (SafeguardAllocation){};
+
+  if (allocation.team == NULL && unread != NULL && unread->team != NULL)
+    allocation = (SafeguardAllocation){unread->team, unread->worker};
+
+  SafeguardTeam *team = ensure_team (self, allocation.team);
+
+  entry = g_new (SafeguardTeamEntry, 1);
+  *entry = (SafeguardTeamEntry){row->record, allocation.worker, one != NULL ? one->last_seen : 0,
+                                .tasks = g_array_new (FALSE, FALSE, sizeof (SafeguardTeamTask))};
+  g_hash_table_insert (self->entries, (gpointer)key, entry);
+  g_ptr_array_add (team->entries, entry);
+  team->has_other_kinds |= one != NULL ? !one->is_child : unread == NULL || !unread->is_unstored;
+  self->list->has_unplaced_danger |= team->name == NULL && unread != NULL && unread->has_danger;
+
+  return entry;
+}
+
+static SafeguardTeamChange
+find_change (const Grouping *self,
+             const SafeguardDueRow *row,
+             const SafeguardTeamCase *one,
+             const SafeguardUnreadable *unread)
+{
+  if (unread != NULL)
+    return unread->is_unstored && is_warning (row) ? SAFEGUARD_TEAM_CHANGE_NEW
+                                                   : SAFEGUARD_TEAM_CHANGE_NONE;
+  if (one == NULL || !safeguard_team_cases_can_compare (self->cases, one))
+    return SAFEGUARD_TEAM_CHANGE_NONE;
+  if (has_task (one->new_tasks, row))
+    return SAFEGUARD_TEAM_CHANGE_NEW;
+
+  return one->has_moved ? SAFEGUARD_TEAM_CHANGE_MOVED : SAFEGUARD_TEAM_CHANGE_NONE;
+}
+
+/* An urgent warning and its task are one line. Danger keeps its own, which says to call 999.
+ * Warnings come first in a list. */
+static gboolean
+join_warning (SafeguardTeamEntry *entry, const SafeguardDueRow *row)
+{
+  SAFEGUARD_ARRAY_FOREACH (SafeguardTeamTask, task, entry->tasks)
+    {
+      if (!is_warning (task->row))
+        break;
+      if (row->is_task && task->row->state == SAFEGUARD_DUE_STATE_URGENT
+          && task->details == task->row && row->checklist_id != NULL
+          && g_strcmp0 (task->row->checklist_id, row->checklist_id) == 0)
+        {
+          task->details = row;
+          return TRUE;
+        }
+    }
+
+  return FALSE;
+}
+
+static void
+add_row (const Grouping *self, const SafeguardDueRow *row)
+{
+  const SafeguardUnreadable *unread = g_hash_table_lookup (self->unread, row->source);
+
+  if (unread != NULL && unread->is_out_of_date)
+    {
+      g_ptr_array_add (self->list->stale, (gpointer)row);
+      return;
+    }
+  /* Its warning already says that the rows have not been stored. */
+  if (unread != NULL && unread->is_unstored && !is_warning (row)
+      && (unread->has_danger || unread->urgent_task != NULL))
+    return;
+
+  const SafeguardTeamCase *one = row->record.kind != NULL || (unread != NULL && unread->is_unstored)
+                                     ? safeguard_team_cases_find (self->cases, &row->record)
+                                     : NULL;
+
+  if (row->state == SAFEGUARD_DUE_STATE_CHECK
+      || (one != NULL && row->is_task && has_task (one->queries, row)))
+    {
+      self->list->n_queries++;
+      return;
+    }
+  if (!is_pressing (row))
+    return;
+
+  SafeguardTeamEntry *entry = ensure_entry (self, row, one, unread);
+  SafeguardTeamTask task = {row, row, find_change (self, row, one, unread)};
+
+  entry->change = MAX (entry->change, task.change);
+  if (!join_warning (entry, row))
+    g_array_append_val (entry->tasks, task);
+}
+
+/* A team with open cases has a list even if nothing is pressing, so that it knows why. */
+static void
+add_case (const Grouping *self, const SafeguardTeamCase *one)
+{
+  if (one->is_open)
+    ensure_team (self, one->allocation.team);
+  for (guint i = 0; one->gone != NULL && i < one->gone->len; i++)
+    {
+      SafeguardTeamGone gone = {one, &g_array_index (one->gone, SafeguardGoneWork, i)};
+
+      g_array_append_val (ensure_team (self, gone.work->allocation.team)->gone, gone);
+    }
+}
+
+static int
+compare_teams (gconstpointer a, gconstpointer b)
+{
+  const char *one = (*(SafeguardTeam *const *)a)->name, *other = (*(SafeguardTeam *const *)b)->name;
+
+  if (one == NULL || other == NULL)
+    return (one == NULL) - (other == NULL);
+
+  int order = g_ascii_strcasecmp (one, other);
+
+  return order != 0 ? order : g_strcmp0 (one, other);
+}
+
+SafeguardTeamList *
+safeguard_team_list_new (SafeguardDueList *list, const SafeguardDueRecords *gathered)
+{
+  const GPtrArray *rows = safeguard_list_peek_all (safeguard_due_list_get_rows (list));
+  SafeguardTeamList *self = g_new (SafeguardTeamList, 1);
+  g_autoptr (GHashTable) teams = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GHashTable) entries = g_hash_table_new (NULL, NULL);
+  g_autoptr (GHashTable) unread = index_unread (gathered);
+  const Grouping grouping = {self, gathered->team_cases, teams, entries, unread};
+
+  *self = (SafeguardTeamList){gathered, g_ptr_array_new_with_free_func (free_team),
+                              g_ptr_array_new ()};
+  for (guint i = 0; i < rows->len; i++)
+    add_row (&grouping, rows->pdata[i]);
+  for (guint i = 0; i < grouping.cases->all->len; i++)
+    add_case (&grouping, grouping.cases->all->pdata[i]);
+  if (self->teams->len == 0)
+    ensure_team (&grouping, NULL);
+  g_ptr_array_sort (self->teams, compare_teams);
+
+  return self;
+}
