@@ -195,7 +195,9 @@ read_answer (const Question *self, gpointer answer)
       return;
     }
 
-  g_autoptr (SafeguardSummary) summary = safeguard_ruling_get_summary (ruling);
+  g_autoptr (SafeguardSummary) summary = SAFEGUARD_IS_RESULT (answer)
+                                             ? g_object_ref (safeguard_result_get_summary (answer))
+                                             : safeguard_ruling_get_summary (ruling);
 
   g_assert (*safeguard_summary_get_headline (summary) != '\0');
 }
