@@ -110,9 +110,8 @@ struct _SafeguardDecisionTable
 
 /* Counts the terms. */
 void safeguard_engine_build (SafeguardDecisionTable *table);
-/* Fills in the sets of bits, unless that has been done. A table is filled when it is made, so that
- * matching allocates nothing. Only the tables of a trial, which are rarely matched, wait until
- * then. */
+/* Fills in the sets of bits, unless that has been done. A pack's tables wait until they are first
+ * matched, because most of an area's tables are never used. */
 void safeguard_engine_fill (const SafeguardDecisionTable *table);
 void safeguard_engine_clear (SafeguardEngine *engine);
 

@@ -2,7 +2,6 @@
 #include "safeguard-table-inside-private.h"
 
 #include "safeguard-counted-private.h"
-#include "safeguard-issue-trial-private.h"
 
 #include <string.h>
 #include "safeguard-table-used-private.h"
@@ -366,8 +365,6 @@ safeguard_table_compile (SafeguardVocabulary *vocabulary,
 
   if (error != NULL)
     safeguard_issue_log_take_error (log, error);
-  if (self != NULL && !safeguard_issue_log_is_trial (log))
-    safeguard_engine_fill (self);
 
   return self;
 }
