@@ -61,7 +61,7 @@ SafeguardAudience
 safeguard_reporter_get_audience (const char *reporter)
 {
   for (guint i = 0; reporter != NULL && i < G_N_ELEMENTS (reporters); i++)
-    if (strcmp (reporters[i].value, reporter) == 0)
+    if (reporters[i].value[0] == reporter[0] && strcmp (reporters[i].value, reporter) == 0)
       return reporters[i].audience;
 
   return SAFEGUARD_AUDIENCE_ANYONE;

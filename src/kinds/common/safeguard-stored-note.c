@@ -400,15 +400,19 @@ safeguard_stored_note_write (const SafeguardVocabulary *vocabulary,
 static gboolean
 get_flag (const SafeguardNode *map, const char *name)
 {
-  return safeguard_word_to_answer (get_text (map, name, "no")) == 1;
+  const char *text = safeguard_node_say (map, name);
+
+  return text != NULL && safeguard_word_to_answer (text) == 1;
 }
 
 /* A name that this version does not know counts as a sign of harm. */
 static SafeguardLeadsTo
 get_severity (const SafeguardNode *map)
 {
+  const char *text = get_text (map, "leads-to", severities[0]);
+
   for (guint i = 0; i < G_N_ELEMENTS (severities); i++)
-    if (strcmp (severities[i], get_text (map, "leads-to", severities[0])) == 0)
+    if (strcmp (severities[i], text) == 0)
       return (SafeguardLeadsTo)i;
 
   return SAFEGUARD_LEADS_TO_SIGN;
@@ -438,7 +442,7 @@ safeguard_stored_note_get_news (const SafeguardNode *fields)
       = get_text (safeguard_node_get (fields, SAFEGUARD_FIELD_READING), "open-case", "");
 
   for (guint i = 0; i < G_N_ELEMENTS (news_names); i++)
-    if (g_str_equal (news_names[i], name))
+    if (news_names[i][0] == name[0] && g_str_equal (news_names[i], name))
       return (SafeguardNoteNews)i;
 
   return SAFEGUARD_NEWS_UNKNOWN;
@@ -459,10 +463,10 @@ safeguard_note_is_from_child (SafeguardEvent *note)
 static int
 get_enum (const SafeguardNode *map, const char *name, GType type, int otherwise)
 {
-  const char *nick;
+  const char *text = safeguard_node_say (map, name), *nick;
 
-  for (int value = 0; (nick = safeguard_nick (type, value)) != NULL; value++)
-    if (g_strcmp0 (nick, safeguard_node_say (map, name)) == 0)
+  for (int value = 0; text != NULL && (nick = safeguard_nick (type, value)) != NULL; value++)
+    if (strcmp (nick, text) == 0)
       return value;
 
   return otherwise;
@@ -506,9 +510,11 @@ load_reading (SafeguardNotes *note,
                  get_flag (reading, "implicates-family")},
   };
 
-  g_ascii_string_to_signed (get_text (reading, "age", ""), 10, 0,
-                            MAX (0, safeguard_vocabulary_get_max_note_age (vocabulary)), &age,
-                            NULL);
+  const char *years = safeguard_node_say (reading, "age");
+
+  if (years != NULL)
+    g_ascii_string_to_signed (
+        years, 10, 0, MAX (0, safeguard_vocabulary_get_max_note_age (vocabulary)), &age, NULL);
   hints.age = (int)age;
   add_hints (note, vocabulary, &hints, safeguard_node_say (reading, "words"));
 }
