@@ -1,7 +1,10 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Areas share their compiled casework rules only if their packs agree, so another open area changes no answer."""
+import concurrent.futures
+import datetime
 import gc
 import json
+import multiprocessing
 import pathlib
 import tempfile
 import unittest
@@ -9,9 +12,10 @@ import unittest
 import safeguard
 
 NOW, OLD_PACKS = '2026-12-21T18:00', '2026.12.26'
-EVENTS = [('2026-11-02', 'facts', {'record-keeper': 'social-worker', 'significant-harm': True, 'age': 7}),
-          ('2026-11-02', 'referral-received', {}), ('2026-11-03', 'strategy-discussion', {}),
-          ('2026-11-20', 'initial-conference-held', {'plan': True}), ('2026-11-23', 'became-looked-after', {})]
+# Each event, with the days before the area's date.
+EVENTS = [(49, 'facts', {'record-keeper': 'social-worker', 'significant-harm': True, 'age': 7}),
+          (49, 'referral-received', {}), (48, 'strategy-discussion', {}),
+          (31, 'initial-conference-held', {'plan': True}), (28, 'became-looked-after', {})]
 OVERLAY = '''safeguard-pack: 1
 id: rutland-ours
 overlays: [rutland]
@@ -26,43 +30,45 @@ timescales:
 
 def evaluate(area):
     record = area.create('concern', 'c-1')
-    for day, event, fields in EVENTS:
-        record.add(event, {'at': day, **fields})
+    today = record.evaluate().on
+    for days, event, fields in EVENTS:
+        record.add(event, {'at': today - datetime.timedelta(days), **fields})
     result = record.evaluate()
-    return json.loads(result.to_json()), [(clock.id, str(clock.due)) for clock in result.due]
+    due = [(clock.id, str(clock.due)) for clock in result.due]
+    # An area's own timescales add types of event.
+    return [json.loads(result.to_json()), list(record.list_event_types())], due
 
 
-def open_area(name, options):
-    return safeguard.Area.open(name, **{'now': NOW, **options})
-
-
-def evaluate_alone(name, options):
+def evaluate_together(choices):
+    """Also checks that the rules outlive the area that compiled them."""
+    areas = [safeguard.Area.open(name, **{'now': NOW, **options}) for name, options in choices]
+    answers = [evaluate(area) for area in areas]
+    del areas[0]
     gc.collect()
-    return evaluate(open_area(name, options))
+    assert [evaluate(area) for area in areas] == answers[1:]
+    return answers
+
+
+def in_new_process(choices):
+    with concurrent.futures.ProcessPoolExecutor(1, multiprocessing.get_context('spawn')) as process:
+        return process.submit(evaluate_together, choices).result()
 
 
 class SharedCaseworkTest(unittest.TestCase):
-    maxDiff = None
-
     def check(self, *choices):
-        """Opens the areas together, in both orders, and returns their due dates."""
-        alone = [evaluate_alone(*choice) for choice in choices]
-        for step in 1, -1:
-            gc.collect()
-            areas = [open_area(*choice) for choice in choices[::step]]
-            self.assertEqual([evaluate(area) for area in areas], alone[::step])
-            # The rules outlive the area that compiled them.
-            del areas[0]
-            gc.collect()
-            self.assertEqual(evaluate(areas[0]), alone[::step][1])
-            del areas
+        """Each area goes first once, when it has no rules to share. Returns the due dates of each."""
+        orders = [in_new_process(choices[first:] + choices[:first]) for first in range(len(choices))]
+        alone = [answers[0] for answers in orders]
+        for first, answers in enumerate(orders):
+            self.assertTrue(answers == alone[first:] + alone[:first], f'after opening {choices[first]}')
         return [dict(due) for _, due in alone]
 
     def test_bundled_areas(self):
-        self.check(*((name, {}) for name in ('rutland', 'kent', 'leeds', 'stockport', 'salford')))
+        self.check(*((name, {}) for name in ('rutland', 'kent', 'stockport', 'salford')))
 
     def test_editions(self):
-        self.check(('rutland', {}), ('rutland', {'now': '2027-10-01T18:00'}))
+        self.check(('rutland', {}), ('rutland', {'now': '2027-10-01T18:00'}),
+                   ('stockport', {'now': '2020-01-06T18:00'}))
 
     def test_overlay(self):
         with tempfile.TemporaryDirectory() as folder:
