@@ -11,6 +11,7 @@ import csv
 import json
 import os
 import pathlib
+import random
 import subprocess
 import sys
 import tempfile
@@ -38,27 +39,31 @@ def by_hand(folder):
 
 
 def of_answer(answer):
-    return [answer['actions']['late_refs'], sum(map(len, answer['risks']['above_the_limit'].values())),
+    return [sorted(answer['actions']['late_refs']), sum(map(len, answer['risks']['above_the_limit'].values())),
             answer['attendance']['all']['all']['present'], sum(map(len, answer['figures']['missing_from'].values()))]
 
 
 def write_copy(office, folder, times):
-    """Each copy has groups of its own, up to fifty, and from there on agencies of its own too."""
+    """Each copy has groups of its own, up to fifty, and from there on agencies of its own too.
+    The rows are shuffled, because a real sheet does not repeat in a pattern."""
     count = 0
     for path in office.glob('*.csv'):
         if path.stem == 'ledger':  # pandas is not asked about the money
             continue
         with path.open(newline='') as file:
             rows = list(csv.DictReader(file))
+        copies = []
+        for copy in range(min(times, 50) if path.stem in ('groups', 'meetings') else times):
+            marks = {'Ref': f'{copy:05}', 'Meeting': f'{copy % 50:03}', 'Group': f' {copy % 50}',
+                     'Agency': f' {copy // 50}', 'Action': f' {copy}', 'Risk': f' {copy}',
+                     'Indicator': f' {copy}', 'Theme': f' {copy}', 'Course': f' {copy}'}
+            copies += [{name: text + marks.get(name, '') for name, text in row.items()} for row in rows]
+        random.Random(1).shuffle(copies)
         with (folder / path.name).open('w', newline='') as file:
             writer = csv.DictWriter(file, rows[0].keys())
             writer.writeheader()
-            for copy in range(min(times, 50) if path.stem in ('groups', 'meetings') else times):
-                marks = {'Ref': f'{copy:05}', 'Meeting': f'{copy % 50:03}', 'Group': f' {copy % 50}',
-                         'Agency': f' {copy // 50}', 'Action': f' {copy}', 'Risk': f' {copy}',
-                         'Indicator': f' {copy}', 'Theme': f' {copy}', 'Course': f' {copy}'}
-                writer.writerows({name: text + marks.get(name, '') for name, text in row.items()} for row in rows)
-                count += len(rows)
+            writer.writerows(copies)
+        count += len(copies)
     return count
 
 

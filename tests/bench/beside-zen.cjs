@@ -4,7 +4,9 @@
 const assert = require('node:assert/strict');
 const {readFileSync} = require('node:fs');
 
-const {Area, open} = require(process.argv[2]);
+const BATCH_SIZE = 100;
+
+const {Area} = require(process.argv[2]);
 
 async function seconds(work) {
   const before = process.cpuUsage();
@@ -56,24 +58,28 @@ function makeDecision(facts) {
 
 async function timeConcerns(facts, cases) {
   const area = await Area.open('kent');
-  const door = open();
   const decision = makeDecision(facts);
   const engine = makeEngine(facts);
   const rows = cases.map(one => Object.fromEntries(facts.map(fact => [fact.replaceAll('-', '_'), fact in one])));
+  const present = cases.map(one => Object.keys(one));
   return {
     'ZEN': decision ? await secondsWhenWarm(async () => {
       for (const [i, row] of rows.entries())
         assert.equal((await decision.evaluate(row)).result.length, Object.keys(cases[i]).length);
     }) : undefined,
+    'ZEN in batches': decision ? await secondsWhenWarm(async () => {
+      for (let first = 0; first < rows.length; first += BATCH_SIZE)
+        await Promise.all(rows.slice(first, first + BATCH_SIZE).map(row => decision.evaluate(row)));
+    }) : undefined,
     'json-rules-engine': engine ? await secondsWhenWarm(async () => {
       for (const [i, row] of rows.entries())
         assert.equal((await engine.run(row)).events.length, Object.keys(cases[i]).length);
     }) : undefined,
-    'assess': await secondsWhenWarm(() => {
-      for (const one of cases)
-        assert.ok(door.assess('kent', {present: Object.keys(one)}).summary.headline);
+    'the level, Node.js': await secondsWhenWarm(() => {
+      for (const ids of present)
+        assert.ok(area.findLevel(ids).danger);
     }),
-    'Node.js': await secondsWhenWarm(() => {
+    'the headline, Node.js': await secondsWhenWarm(() => {
       for (const one of cases) {
         const concern = area.create('concern');
         concern.add('facts', one);

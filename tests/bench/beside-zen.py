@@ -3,8 +3,9 @@
 
 Usage: beside-zen.py NODE-PACKAGE
 
-It measures one concern, and funds of two sizes. If NODE_PATH leads to @gorules/zen-engine or json-rules-engine, it also
-measures that rules engine with 12 rules, from Node.js. The programs take turns, so that they meet the same load.
+It measures the level alone, a concern's headline, and funds of two sizes. If NODE_PATH leads to @gorules/zen-engine or
+json-rules-engine, it also measures that rules engine with 12 rules, from Node.js. They give only a level, so only the
+level is compared with them. The programs take turns, so that they meet the same load.
 """
 import json
 import pathlib
@@ -20,7 +21,7 @@ FACTS = ['abuse', 'additional-need', 'bullying', 'disabled', 'domestic-abuse', '
 CHANCE = random.Random(46)
 CASES = [{fact: True for fact in FACTS if CHANCE.random() < 0.18} for _ in range(2000)]
 ROUNDS = 5
-PEERS = ('ZEN', 'json-rules-engine')
+PEERS = ('ZEN', 'ZEN in batches', 'json-rules-engine')
 
 
 def seconds(work):
@@ -35,7 +36,12 @@ def in_node(**job):
     return json.loads(done.stdout)
 
 
-def assess_all(area):
+def find_levels(area):
+    for facts in CASES:
+        assert area.find_level(list(facts)).danger != ''
+
+
+def read_headlines(area):
     for facts in CASES:
         concern = area.create('concern')
         concern.add('facts', facts)
@@ -58,11 +64,13 @@ def time_fund(n):
 
 def main():
     area = Area.open('kent')
-    rounds = [{**in_node(facts=FACTS, cases=CASES), 'Python': seconds(lambda: assess_all(area))} for _ in range(ROUNDS)]
+    rounds = [{**in_node(facts=FACTS, cases=CASES), 'the level, Python': seconds(lambda: find_levels(area)),
+               'the headline, Python': seconds(lambda: read_headlines(area))} for _ in range(ROUNDS)]
     least = {name: min(one[name] for one in rounds) / len(CASES) for name in rounds[0]}
     for name, each in least.items():
-        ratios = ''.join(f'  {each / least[peer]:.2f} times {peer}' for peer in PEERS if peer in least)
-        print(f'a concern, {name:18} {each * 1e6:6.0f} us{ratios}')
+        peers = [peer for peer in PEERS if peer in least and name == 'the level, Node.js']
+        ratios = ''.join(f'  {each / least[peer]:.2f} times {peer}' for peer in peers)
+        print(f'{name:22} {each * 1e6:6.1f} us{ratios}')
     for n in (10_000, 100_000):
         for name, (add, evaluate) in (('Python', time_fund(n)), ('Node.js', in_node(fund=n))):
             print(f'a fund of {n:7,} events, {name:8} add {add:5.2f} s, load and evaluate {evaluate:5.2f} s')

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 'use strict';
-// The part of instructions.py that runs in Node.js. Only the second round is counted, between the two marks.
+// The part of instructions.py that runs in Node.js. Only each job's second round is counted, between two marks.
 const {readFileSync} = require('node:fs');
 const {getPriority: mark} = require('node:os');
 
@@ -13,9 +13,13 @@ Area.open('kent', {now: '2027-01-04T10:00'}).then(area => {
     concern.add('facts', facts);
     return concern.evaluate().summary.headline;
   });
-  readHeadlines();
-  mark();
-  const headlines = readHeadlines();
-  mark();
-  console.log(headlines.join('\n'));
+  const present = cases.map(facts => Object.keys(facts));
+  const readLevels = () => present.map(facts => area.findLevel(facts).level);
+  for (const read of [readHeadlines, readLevels]) {
+    read();
+    mark();
+    const answers = read();
+    mark();
+    console.log(answers.join('\n'));
+  }
 });

@@ -13,11 +13,13 @@ LONG_CASE_NOW = f'{LONG_CASE_START + timedelta(LONG_CASE_DAYS)}T18:00'
 COUNCIL_TODAY = date(2027, 3, 15)
 FUND_START, FUND_DAYS = date(2021, 4, 1), 5 * 365
 
-OPENING = ('referral-received', 'referral-decided', 'strategy-discussion', 'child-seen',
-           'section-47-enquiry-completed', 'assessment-completed', 'became-looked-after',
-           'initial-health-assessment-completed')
-NOTES = ('Rang the carer to agree the date of the next visit.', 'The school says that attendance is good.',
-         'Contact with her mother went well. She was settled afterwards.')
+NOTES = ('Home visit. The kitchen was clean and there was food in the fridge. He showed me his school books.',
+         'Left a message for the health visitor about the date of the next meeting.',
+         'Spoke to the teacher, who says that attendance is better this term.',
+         'Supervision with the team manager. The plan stays as it is.')
+CONCERNS = ('School rang to say that she came in without a coat again and was hungry.',
+            'Mum said that her ex-partner came to the house and shouted at her. Police were called.')
+HEADINGS = ('staffing', 'scrutiny', 'training', 'communications', 'venues', 'other-costs')
 SIGNS = ('neglect', 'abuse', 'domestic-abuse', 'self-harm', 'goes-missing', 'additional-need', 'disabled',
          'young-carer', 'significant-harm', 'immediate-danger', 'bullying', 'exploitation')
 PARTNERS = ('local-authority', 'health', 'police')
@@ -31,26 +33,52 @@ IN_NEED: Story = (*ASSESSING, ('assessment-completed', 30), ('child-in-need-plan
 HELPED: Story = (*IN_NEED, ('child-in-need-plan-ended', 150), ('case-closed', 150))
 LEFT_CARE: Story = (('became-looked-after', 0), *(('looked-after-child-visited', day) for day in range(1, 1470, 21)),
                     ('ceased-to-be-looked-after', 1470), ('case-closed', 1540))
+HELP: Story = (*ASSESSING, ('assessment-completed', 20), ('child-in-need-plan-began', 20))
+ENQUIRY: Story = (*ASSESSING, ('strategy-discussion', 3), ('section-47-enquiry-completed', 9),
+                  ('assessment-completed', 18))
+# How each long case starts, and its regular meeting.
+LONG_CASES = ((HELP, 'child-in-need-review-held'), ((*ENQUIRY, ('initial-conference-held', 18)), 'core-group-held'),
+              ((*ENQUIRY, ('became-looked-after', 18)), 'looked-after-review-held'))
 # Each story, how many records in 100 have it, and the most weeks since its last event.
 COUNCIL = ((ASSESSED, 45, 130), (HELPED, 18, 130), (LEFT_CARE, 7, 50), (ASSESSING, 12, 3), (IN_NEED, 18, 3))
 
 
-def make_long_case(area: Any, size: int) -> str:
-    """Three years in care. The area's time must be LONG_CASE_NOW."""
-    record = area.create('concern', 'c-1')
-    record.add('facts', at=LONG_CASE_START, record_keeper='social-worker', age=6, neglect=True, significant_harm=True)
-    for event in OPENING:
-        record.add(event, at=LONG_CASE_START)
-    for number in range(size - len(OPENING) - 1):
-        day = LONG_CASE_START + timedelta(5 + number * LONG_CASE_DAYS // size)
-        if number % 20 == 1:
-            record.add('looked-after-review-held', at=day)
-        elif number % 4 == 0:
-            record.add('child-seen', at=day)
-        elif number % 12 == 3:
-            record.add('observed', at=day, indicators=['education/often-absent'])
-        else:
-            record.add('note', at=day, text=NOTES[number % len(NOTES)])
+def add_routine_entry(record: Any, day: date, meeting: str, dice: random.Random) -> None:
+    """Mostly notes, visits and meetings, with a few corrections, forms, new concerns and agreed actions."""
+    chance, number = dice.random(), record.revision
+    if chance < 0.38:
+        note = record.add('note', at=day, text=f'{dice.choice(NOTES)} Reference {number}.')
+        if dice.random() < 0.03:
+            record.correct(note, 'Typing mistake', text=dice.choice(NOTES))
+    elif chance < 0.75:
+        record.add('child-seen', at=day, alone=dice.random() < 0.7)
+    elif chance < 0.92:
+        record.add(meeting, at=day)
+    elif chance < 0.95:
+        answers = {sign: dice.random() < 0.2 for sign in dice.sample(SIGNS[:8], 3)}
+        record.add('facts', {'at': day, 'immediate-danger': False, **answers})
+    elif chance < 0.97:
+        record.add('note', at=day, text=dice.choice(CONCERNS))
+    else:
+        record.add('action-agreed', at=day, action=f'A{number}', what='Brief the team', owner=dice.choice(PARTNERS),
+                   due=day + timedelta(dice.randrange(20, 90)))
+        if dice.random() < 0.7:
+            record.add('action-completed', at=day, action=f'A{number}')
+
+
+def make_long_case(area: Any, size: int, dice: random.Random) -> str:
+    """Three years in need, on a protection plan or in care. The area's time must be LONG_CASE_NOW."""
+    story, meeting = dice.choice(LONG_CASES)
+    record = area.create('concern', f'c-{dice.randrange(10**9)}')
+    record.add('facts', {'at': LONG_CASE_START, 'record-keeper': 'social-worker', 'reporter': 'teacher',
+                         'date-of-birth': date(2012, 1, 1) + timedelta(dice.randrange(3000)),
+                         dice.choice(SIGNS[:8]): True, **({} if story is HELP else {'significant-harm': True})})
+    for event, days in story:
+        record.add(event, at=LONG_CASE_START + timedelta(days))
+    first = story[-1][1] + 1
+    while record.revision < size:
+        day = LONG_CASE_START + timedelta(first + record.revision * (LONG_CASE_DAYS - first) // size)
+        add_routine_entry(record, day, meeting, dice)
     return str(record.to_json())
 
 
@@ -68,13 +96,14 @@ def make_council_case(area: Any, name: str, dice: random.Random) -> str:
 
 
 def make_fund(size: int, dice: random.Random) -> str:
-    """Five years of receipts and spending."""
+    """Five years of receipts, and of spending under six headings. Each entry says who recorded it."""
     events = []
     for number in range(size):
         day = FUND_START + timedelta(number * FUND_DAYS // size)
         if number % 4 == 0:
             fields = {'type': 'received', 'from': dice.choice(PARTNERS), 'pence': dice.randrange(10**5, 10**6)}
         else:
-            fields = {'type': 'spent', 'heading': 'training', 'pence': dice.randrange(10**3, 10**5)}
-        events.append({'id': f'e{number}', 'at': str(day), 'recorded': f'{day}T12:00:00Z', **fields})
-    return json.dumps({'safeguard-record': 1, 'kind': 'fund', 'id': 'f', 'area': 'rutland', 'events': events})
+            fields = {'type': 'spent', 'heading': dice.choice(HEADINGS), 'pence': dice.randrange(10**3, 10**5)}
+        events.append({'id': f'e{number}', 'at': str(day), 'recorded': f'{day}T12:00:00Z',
+                       'recorded-by': f'u-{dice.randrange(9)}', **fields})
+    return json.dumps({'safeguard-record': 1, 'kind': 'fund', 'id': 'f', 'area': 'leeds', 'events': events})
