@@ -55,6 +55,9 @@ class TaskTest(unittest.TestCase):
         self.assertIn('manager-review', Feed(history, live=400).pressing)
         self.assertEqual(lacking('child-in-need-review-held', history).work, {'need-plan-visit'})
 
+    def test_a_case_with_only_such_work_has_not_stalled(self):
+        self.assertEqual(lacking('private-fostering-visited', child(200), '200 private-fostering-notified').listed, [])
+
     def test_it_starts_no_review_of_a_closure(self):
         for not_held, history in [
                 ('see-in-assessment', f'{child(60)} ; 60 referral-received ; 59 assessment-started ; '

@@ -159,6 +159,7 @@ def list_plans_and_placements():
                'initial-conference-held': 'child-protection-plan-ended',
                'became-looked-after': 'ceased-to-be-looked-after',
                'private-fostering-notified': 'private-fostering-ended',
+               'short-breaks-began': 'short-breaks-ended',
                'taken-into-police-protection': 'police-protection-ended',
                'emergency-protection-order-made': 'emergency-protection-order-ended'}
     for start, end in endings.items():

@@ -64,6 +64,7 @@ CONCERNS = [(entries, None) for entries in (
     f'{COUNCIL}; became-looked-after; placement-made; looked-after-child-visited; looked-after-review-held; '
     'went-missing; child-found-or-returned',
     f'{COUNCIL}; private-fostering-notified; private-fostering-visited',
+    f'{COUNCIL}; short-breaks-began; looked-after-review-held',
     f'{SCHOOL} abuse; referral-sent; no-further-action; decision-challenged',
     f'{SCHOOL_NEED}; first-day-absent',
     f'{COUNCIL} looked-after',

@@ -42,7 +42,7 @@ ROUTES = {
         f'{NEED}; child-seen alone=no', f'{PLAN}; core-group-held; child-seen alone=no',
         f'{CARE}; looked-after-child-visited alone=no', f'{CARE}; went-missing',
         f'{CARE}; went-missing; child-found-or-returned', f'{COUNCIL}; private-fostering-notified',
-        f'{COUNCIL}; private-fostering-notified; private-fostering-visited alone=no',
+        f'{COUNCIL}; private-fostering-notified; private-fostering-visited alone=no', f'{COUNCIL}; short-breaks-began',
         f'{CARE} placement-type=parent-before-assessment', f'{NEED}; visit-attempted; visit-attempted',
         f'{COUNCIL}; referral-received; facts neglect; referral-decided',
         f'{COUNCIL}; became-looked-after placement-type=parent-before-assessment; care-order-made',
