@@ -277,15 +277,9 @@ check_request (SafeguardArea *area,
     if (safeguard_node_get (fields, *name) != NULL)
       return safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_UNKNOWN_KEY, *name,
                                                 "Leave it out.", "the transfer sets this field");
-  /* The copy has no source, so nobody could correct the row there. */
-  if (g_ptr_array_find_with_equal_func ((GPtrArray *)safeguard_area_record_peek_entries (record),
-                                        SAFEGUARD_EVENT_ROW_REJECTED,
-                                        (GEqualFunc)safeguard_event_is_of_type, NULL))
-    return safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_OTHER_SOURCE, NULL,
-                                              "Correct the row at its source, and sync again.",
-                                              "the record has a rejected row, which would be lost");
 
-  return safeguard_area_record_check_room (record, error);
+  return safeguard_area_record_check_rows_count (record, error)
+         && safeguard_area_record_check_room (record, error);
 }
 
 SafeguardAreaRecord *

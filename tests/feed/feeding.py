@@ -103,6 +103,10 @@ def work(record):
     return {name(item) for item in list_open(record)}
 
 
+def warnings(record):
+    return [found.message for found in record.evaluate().findings if found.code == 'event-not-counted']
+
+
 def child(ago, born='2017-06'):
     return f'{ago} facts record-keeper=social-worker date-of-birth={born}'
 

@@ -2,6 +2,9 @@
 'use strict';
 // Areas, records and results in Node.js. The argument is the folder of the package.
 const assert = require('node:assert/strict');
+const fs = require('node:fs');
+const os = require('node:os');
+const path = require('node:path');
 const {test} = require('node:test');
 
 const {Area} = require(process.argv[2]);
@@ -38,6 +41,25 @@ test('a record is fed', async () => {
   assert.deepEqual(record.currentEvents.map(event => event.at), ['2026-06-01']);
   assert.deepEqual(record.sync([], {accept: ['8']}).rows.map(row => row.outcome), ['to-decide', 'retracted']);
   assert.throws(() => record.add('neglect'), {code: 'other-source'});
+});
+
+test('a folder is synced, and a fed record is copied to a typed one', async () => {
+  const area = await opened;
+  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'safeguard-'));
+  try {
+    const [file, cases] = ['rows.csv', 'cases'].map(name => path.join(folder, name));
+    const options = {kind: 'concern', liveFrom: new Date('2026-06-01T12:00:00Z'), notHeld: ['step-done']};
+    fs.writeFileSync(file, 'record,id,type,at\nc1,1,immediate-danger,2026-06-02\n');
+    assert.throws(() => area.syncFolder(file, cases, {kind: 'concern'}), error => error.danger !== null);
+    assert.deepEqual([area.syncFolder(file, cases, {...options, dryRun: true}).created, fs.existsSync(cases)], [1, false]);
+    assert.deepEqual(area.syncFolder(file, cases, options).in_danger, ['c1']);
+    const typed = area.loadFile(path.join(cases, 'c1.json')).toTyped();
+    assert.equal(typed.evaluate().summary.danger, true);
+    typed.add('immediate-danger-ended');
+    assert.equal(typed.evaluate().summary.danger, false);
+  } finally {
+    fs.rmSync(folder, {recursive: true});
+  }
 });
 
 test('a result does not change with its record', async () => {

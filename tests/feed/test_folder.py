@@ -1,0 +1,67 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""`sync_folder()` runs the command's night, and a request alone cannot."""
+import json
+import pathlib
+import tempfile
+import unittest
+
+import safeguard
+from feeding import area, day, work
+from safeguard import _library
+
+ROWS = ['record,id,type,at', *(f'c{n},{n},child-protection-plan-began,{day(20 + n)}' for n in range(8))]
+DANGER = f'c0,x,immediate-danger,{day(1)}'
+
+
+class FolderTest(unittest.TestCase):
+    def setUp(self):
+        temporary = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.file, self.folder = temporary / 'rows.csv', temporary / 'cases'
+
+    def sync(self, lines, **options):
+        self.file.write_text('\n'.join(lines) + '\n')
+        return area().sync_folder(self.file, self.folder, **{'kind': 'concern', 'live_from': day(90), **options})
+
+    def test_a_night(self):
+        self.assertEqual((self.sync(ROWS, dry_run=True)['created'], self.folder.exists()), (8, False))
+        report = self.sync([*ROWS, DANGER], not_held=['core-group-held'])
+        self.assertEqual((report['created'], report['in_danger']), (8, ['c0']))
+        tasks = work(area().load((self.folder / 'c1.json').read_text()))
+        self.assertEqual(tasks & {'core-group', 'first-review-conference'}, {'first-review-conference'})
+
+    def test_a_held_night_is_released_by_its_code(self):
+        self.sync(ROWS)
+        report = self.sync(ROWS[:2])
+        self.assertTrue(report['held'])
+        self.assertEqual(self.sync(ROWS[:2], accept=report['accept'])['held'], [])
+
+    def test_a_held_night_names_a_rejected_row_that_may_report_harm(self):
+        self.sync(ROWS)
+        report = self.sync([*ROWS[:2], 'record,id,type,at,category,child-died', f'c1,a,facts,{day(1)},sexual-abuse,',
+                            f'c2,a,facts,{day(1)},x,yes', f'c3,a,child-seen,{day(1)},x,'])
+        self.assertEqual((bool(report['held']), [row['record'] for row in report['urgent']]), (True, ['c1', 'c2']))
+        listed = area().list_due(self.folder)
+        self.assertEqual({row['record'] for row in listed if row['state'] == 'urgent'}, {'c1', 'c2'})
+
+    def test_an_error_still_reports_danger(self):
+        with self.assertRaises(safeguard.Error) as caught:
+            self.sync([*ROWS, DANGER], live_from=None)
+        self.assertEqual(caught.exception.code, 'missing-key')
+        self.assertIn('999', str(caught.exception))
+        self.assertTrue(caught.exception.danger)
+
+    def test_a_request_or_an_upload_cannot_write_files(self):
+        self.file.write_text('\n'.join(ROWS))
+        paths = [str(self.file), str(self.folder)]
+        request = {'safeguard-request': 1, 'verb': 'sync', 'policy': 'kent', 'now': day(0), 'kind': 'concern',
+                   'live-from': day(90), 'export': paths[0]}
+        door = area()._door
+        self.assertRaises(safeguard.Error, _library.answer, door, json.dumps(request).encode())
+        for keys in {}, {'files': paths}:
+            self.assertRaises(safeguard.Error, _library.answer_of_files, door, json.dumps({**request, **keys}).encode(),
+                              ''.join(paths).encode(), list(map(len, paths)))
+        self.assertFalse(self.folder.exists())
+
+
+if __name__ == '__main__':
+    unittest.main()
