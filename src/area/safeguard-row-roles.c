@@ -3,7 +3,10 @@
 #include "safeguard-rows-private.h"
 
 #include "safeguard-area-import-private.h"
+#include "safeguard-area-private.h"
+#include "safeguard-casework-rules-private.h"
 #include "safeguard-event-fields-private.h"
+#include "safeguard-policy-casework-private.h"
 
 /* --- the lines of the usual order */
 
@@ -43,6 +46,50 @@ find_line (const char *id, const char *otherwise)
       found.role = roles[i].role;
 
   return found;
+}
+
+/* --- an area's own events in a child's case */
+
+static gboolean
+can_meet (const SafeguardCaseworkEvent *event, const SafeguardWhen *when)
+{
+  return when != NULL && when->needs != NULL && safeguard_word_set_has (when->needs, event->word);
+}
+
+/* Its line is the last of those for the events that it counts as, and for a stage that it closes.
+ */
+static void
+place_own_event (const SafeguardAreaRecord *record, const char *id, SafeguardRowType *type)
+{
+  const char *ending
+      = safeguard_node_say (safeguard_row_rules_get ("own-endings-go-with"), record->kind->name);
+  g_autoptr (SafeguardPolicy) policy
+      = ending != NULL ? safeguard_area_get_policy (record->area,
+                                                    safeguard_area_get_now (record->area).day, NULL)
+                       : NULL;
+  SafeguardThresholds *thresholds
+      = policy != NULL ? safeguard_policy_get_thresholds (policy, NULL) : NULL;
+  const SafeguardCaseworkRules *rules
+      = thresholds != NULL ? safeguard_thresholds_peek_casework (thresholds) : NULL;
+  const SafeguardCaseworkEvent *own
+      = rules != NULL ? safeguard_casework_rules_find (rules, SAFEGUARD_CASEWORK_EVENTS, id) : NULL;
+
+  if (own == NULL || !own->rule.is_local || type->place != find_line (NULL, "other").place)
+    return;
+  for (guint i = 0; i < rules->parts[SAFEGUARD_CASEWORK_STAGES]->len; i++)
+    if (can_meet (
+            own,
+            ((SafeguardCaseworkStage *)rules->parts[SAFEGUARD_CASEWORK_STAGES]->pdata[i])->closes))
+      *type = find_line (ending, "other");
+  for (guint i = 0; i < rules->implied_events->len; i++)
+    {
+      const SafeguardCaseworkRule *implied = rules->implied_events->pdata[i];
+      SafeguardRowType line
+          = can_meet (own, implied->when) ? find_line (implied->id, "other") : *type;
+
+      if (line.place > type->place)
+        *type = line;
+    }
 }
 
 /* --- types */
@@ -85,6 +132,8 @@ safeguard_row_types_find (const SafeguardRowTypes *self, const char *name)
 
   type = g_new (SafeguardRowType, 1);
   *type = find_line (id, fields != NULL && fields->sign != NULL ? "report" : "other");
+  if (fields != NULL)
+    place_own_event (self->blank, id, type);
   type->id = id;
   type->fields = fields;
   g_hash_table_insert (self->by_name, g_strdup (name), type);

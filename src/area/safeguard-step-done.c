@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "safeguard-feed-notices-private.h"
 #include "safeguard-former-text-private.h"
 #include "safeguard-join-private.h"
 #include "safeguard-plan-private.h"
@@ -208,7 +209,8 @@ warn_of_unused (SafeguardPlan *plan, GHashTable *unused)
 
       if ((id != NULL && !g_hash_table_contains (unused, id))
           || g_ptr_array_find_with_equal_func (
-              plan->items, safeguard_event_get_id (events->pdata[i]), has_ended_item, NULL))
+              plan->items, safeguard_event_get_id (events->pdata[i]), has_ended_item, NULL)
+          || safeguard_feed_notices_is_order_tick (plan->result, events->pdata[i]))
         continue;
 
       g_autofree char *notice = say_unused (events->pdata[i]);

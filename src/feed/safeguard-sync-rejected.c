@@ -142,8 +142,9 @@ read_value (News *self, const SafeguardNode *value)
     return;
 
   /* In such a row, a column that nothing knows may hold a fact. */
-  gboolean is_stray = (is_facts || self->own_type->fields == NULL) && self->form != NULL
-                      && safeguard_fields_find (self->form, value->key) == NULL;
+  gboolean is_stray
+      = (is_facts || self->own_type->fields == NULL)
+        && (self->form == NULL || safeguard_fields_find (self->form, value->key) == NULL);
 
   if (value->kind != SAFEGUARD_NODE_SCALAR)
     self->has_doubt |= is_fact || is_stray;
@@ -154,7 +155,7 @@ read_value (News *self, const SafeguardNode *value)
       read_text (self, value);
       self->has_doubt |= is_stray && find_fact (self, value->text) != NULL;
     }
-  else if (is_stray && is_facts)
+  else if (is_stray && is_facts && self->form != NULL)
     add_fact (self, get_rule ("unread-answer")->text);
   else
     self->has_doubt |= is_stray && self->old == NULL;

@@ -128,6 +128,10 @@ class Rejected(unittest.TestCase):
             with self.subTest(row):
                 self.assertIn('read-row', Feed([*rows(PLAN), {**rows('1 note id=x')[0], **row}]).pressing)
 
+    def test_so_is_a_yes_in_a_record_that_has_no_facts(self):
+        feed = Feed('3 raised kind=between-practitioners by=school ; 1 facts sexual-abuse', kind='dispute')
+        self.assertIn('read-row', feed.pressing)
+
     def test_a_no_or_routine_text_raises_no_alarm(self):
         for row in 'facts neglect=f abuse=0 ref=7', 'child-seen details="Seen at home, and doing well."':
             self.assertEqual(Feed(PLAN, f'0 {row}').work, Feed(PLAN).work | {'correct-row'})
@@ -255,6 +259,16 @@ class PlanVisit(unittest.TestCase):
         for by, expected in (('teacher', unseen), ('Teacher', unseen), ('School', unseen), ('social-worker', seen),
                              ('u1042', seen)):
             self.assertEqual(self.read(f'1 child-seen by={by}'), expected, by)
+
+
+class AfterDanger(unittest.TestCase):
+    def test_a_further_sign_keeps_the_warning_about_the_family(self):
+        form = area().create('concern').describe('facts')['properties']
+        facts = {name for name, field in form.items() if ['yes'] in [one.get('enum') for one in field.get('oneOf', [])]}
+        results = {fact: Feed(child(5), f'5 facts immediate-danger {fact} ; 4 immediate-danger-ended').record.evaluate()
+                   for fact in facts}
+        self.assertEqual({fact for fact, result in results.items() if result.summary.tell_family == 'yes'},
+                         {'overdose', 'suicidal'})
 
 
 class Size(unittest.TestCase):

@@ -1,10 +1,12 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """A guess about the order of a date's rows never ends a task. Every detail is invented."""
 import itertools
+import pathlib
+import tempfile
 import unittest
 
 import safeguard
-from feeding import OK, PLAN, TOLD, Feed, accepted, area, child, first_load, list_open, rows, typed, work
+from feeding import OK, PLAN, TOLD, Feed, accepted, area, child, first_load, list_open, rows, typed, warnings, work
 
 MISSING = {'report-missing', 'still-missing'}
 
@@ -80,8 +82,24 @@ class Ties(unittest.TestCase):
                  for vote in ('no', 'yes')]
         feed = Feed(start, *votes, kind='meeting')
         self.assertIn('check-order', feed.work)
+        [task] = [item.id for item in list_open(feed.record) if item.id.startswith('check-order')]
+        ticked = Feed(start, *votes, f'0 step-done step={task}', kind='meeting')
+        self.assertEqual((feed.work - ticked.work, ticked.having('rejected')), ({'check-order'}, set()))
+        self.assertEqual(list(ticked.record.evaluate().summary.notices), list(feed.record.evaluate().summary.notices))
+        ticked.send(start, *votes, f'0 step-done step={task} ; 9 attended person=p4 agency=health')
+        self.assertIn('check-order', ticked.work)
         feed.send(start, *(f'{vote} sequence={number}' for number, vote in enumerate(votes)))
         self.assertNotIn('check-order', feed.work)
+
+    def test_a_tick_confirms_the_order(self):
+        history = child(400), '9 case-closed ; 9 referral-received ; 2 looked-after-child-visited ; 2 went-missing', \
+            '2 early-help-began'
+        feed = Feed(*history)
+        before = feed.work
+        [task] = [item.id for item in list_open(feed.record) if item.id.startswith('check-order')]
+        feed.send(*history, f'0 step-done step={task}')
+        self.assertEqual((before - feed.work, feed.having('rejected'), warnings(feed.record)),
+                         ({'check-order'}, set(), warnings(Feed(*history).record)))
 
     def test_a_refusal_may_be_of_the_earlier_referral(self):
         history = (f'{child(5)} neglect ; 5 referral-received ; '
@@ -115,6 +133,44 @@ class Ties(unittest.TestCase):
                          ['open', 'closed'])
 
 
+class OwnEndings(unittest.TestCase):
+    OVERLAY = """
+safeguard-pack: 1
+id: ours
+title: Our forms
+overlays: kent
+in-force: {from: 2020-01-01}
+casework:
+  events:
+    closure-form: {name: Closure form}
+    step-down-form: {name: Step-down form}
+    case-closed: {when: [closure-form]}
+  stages:
+    need-plan: {closes: [step-down-form, child-in-need-plan-ended]}
+"""
+
+    def test_they_follow_the_work_of_their_date(self):
+        with tempfile.TemporaryDirectory() as folder:
+            pathlib.Path(folder, 'ours.yaml').write_text(self.OVERLAY)
+            ours = safeguard.Area.open('kent', now='2026-12-10T18:00', packs=folder)
+        for history in (f'{accepted(40)} ; 5 assessment-completed ; 5 closure-form',
+                        f'{PLAN} ; 5 visit-attempted ; 5 child-in-need-review-held ; 5 step-down-form'):
+            record = ours.create('concern')
+            record.sync(rows(history))
+            self.assertTrue(record.current_events[-1].type.endswith('-form'), history)
+
+
+class SecondStart(unittest.TestCase):
+    def test_a_typed_one_is_questioned_unless_it_is_a_repeat(self):
+        for second, n_warnings in ('10 became-looked-after', 1), ('90 became-looked-after', 0):
+            found = warnings(typed(child(90), '90 became-looked-after', second))
+            self.assertEqual(sum('second start' in warning for warning in found), n_warnings)
+
+    def test_a_final_care_order_is_not_one(self):
+        feed = Feed(child(90), '90 care-order-made final=no ; 10 care-order-made final')
+        self.assertEqual(('looked-after-first-review' in feed.work, warnings(feed.record)), (True, []))
+
+
 class Import(unittest.TestCase):
     EVENTS = rows('9 facts record-keeper=social-worker age=14 ; 2 went-missing ; 1 child-found-or-returned ; '
                   '1 went-missing')
@@ -133,6 +189,15 @@ class Import(unittest.TestCase):
         first, second, found, again = self.EVENTS
         self.assertEqual(self.refusal([first, *rows('8 child-seen id=a ; 7 child-seen id=b'), again, second, found]),
                          'wrong-value')
+
+    def test_the_order_within_a_date_is_not_trusted_to_end_danger(self):
+        events = rows('5 facts immediate-danger ; 2 facts immediate-danger ; 2 immediate-danger-ended')
+        self.assertTrue(Feed(events).danger)
+        self.assertEqual(self.refusal(events), 'wrong-value')
+        self.assertEqual(self.refusal([{**event, 'recorded': event['at']} for event in events]), 'wrong-value')
+        for numbers, danger in ((1, 2, 3), False), ((1, 3, 2), True):
+            numbered = [{**event, 'sequence': number} for number, event in zip(numbers, events)]
+            self.assertEqual(area().import_record('concern', numbered).evaluate().summary.danger, danger)
 
     def test_recorded_gives_the_order(self):
         events = [{**event, 'recorded': f'{event["at"]}T1{number}:00'} for number, event in enumerate(self.EVENTS)]

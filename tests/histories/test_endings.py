@@ -93,7 +93,7 @@ class Reports(HistoryTest):
 
     def test_a_further_sign_keeps_the_warning_that_danger_leaves(self):
         for sign, family in (('', 'not-first'), ('neglect', 'not-first'), ('person-posing-a-risk', 'not-first'),
-                             ('self-harm', 'yes'), ('suicidal', 'yes'), ('domestic-abuse', 'victim-only')):
+                             ('self-harm', 'not-first'), ('suicidal', 'yes'), ('domestic-abuse', 'victim-only')):
             for keeper in SCHOOL, TEEN:
                 self.expect(f'-danger {family}', f'{keeper} immediate-danger {sign}; wait 1; immediate-danger-ended')
         self.expect('yes', f'{SCHOOL} neglect')
