@@ -647,6 +647,7 @@ safeguard_cli_caseload_print (SafeguardResponse *response, const SafeguardCliCas
         {
           print_notes (&self, "danger", SAFEGUARD_TONE_ALARM);
           print_notes (&self, "urgent", SAFEGUARD_TONE_ALARM);
+          print_notes (&self, "out-of-date", SAFEGUARD_TONE_STRONG);
           print_notes (&self, "unreadable", SAFEGUARD_TONE_STRONG);
           print_notes (&self, "missing-overlay", SAFEGUARD_TONE_STRONG);
           print_notes (&self, "not-listed", SAFEGUARD_TONE_STRONG);

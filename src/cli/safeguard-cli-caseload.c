@@ -343,7 +343,7 @@ static int
 run_caseload (SafeguardCommand *command)
 {
   static const char *const warnings[]
-      = {"danger", "urgent", "unreadable", "missing-overlay", "not-listed"};
+      = {"danger", "urgent", "out-of-date", "unreadable", "missing-overlay", "not-listed"};
   const char *clash = find_clash (command);
 
   command->prints_file = options.ics || options.csv;
@@ -376,7 +376,8 @@ run_caseload (SafeguardCommand *command)
       safeguard_cli_caseload_print_warning (response, notes, warnings[i]);
   if (options.csv || options.ics)
     safeguard_cli_caseload_print_warning (response, notes, "data-errors");
-  if (safeguard_cli_caseload_has_note (response, notes, "unreadable")
+  if (safeguard_cli_caseload_has_note (response, notes, "out-of-date")
+      || safeguard_cli_caseload_has_note (response, notes, "unreadable")
       || safeguard_cli_caseload_has_note (response, notes, "missing-overlay"))
     status = SAFEGUARD_EXIT_REFUSED;
   /* The notes follow the figures, and mean nothing if the figures could not be written. */

@@ -14,6 +14,13 @@ from support import flat, late_concern, late_incident, run
 FRIDAY, MONDAY, TUESDAY = '2026-11-06', '2026-11-09', '2026-11-10'
 LIVE_FROM = '2026-04-01'
 COLUMNS = 'record id type at record-keeper date-of-birth immediate-danger x-team x-worker'.split()
+BINDING_VISITS = '''safeguard-pack: 1
+id: our-standards
+title: Our practice standards
+overlays: rutland
+in-force: {from: 2018-01-01}
+casework: {steps: {plan-visit: {binding: true}}}
+'''
 
 
 def child(team=None, worker=None, day='2026-06-01'):
@@ -216,6 +223,29 @@ class Gone(unittest.TestCase):
         self.assertEqual((list(deleted.current_events), gone(TUESDAY, deleted)), ([], []))
 
 
+class Caseloads(unittest.TestCase):
+    def compare(self, rows, packs=(), **options):
+        """The dates of the overdue duties in a caseload, and of the overdue rows of the list."""
+        area = safeguard.Area.open('rutland', now=f'{MONDAY}T08:00', packs=list(packs))
+        record = area.create('concern', 'c-1')
+        record.sync(rows, live_from=LIVE_FROM, **options)
+        return (sorted(pick(area.caseload([record], year=MONDAY).overdue, 'due')),
+                sorted(pick(area.list_due([record]), 'due', state='overdue')))
+
+    def test_a_visit_that_an_overlay_makes_binding_is_overdue_in_both(self):
+        rows = [child(), row('child-protection-plan-began', '2026-08-24'), row('core-group-held', '2026-09-01'),
+                row('child-seen', '2026-09-03')]
+        self.assertEqual(self.compare(rows, not_held=['core-group-held']), ([], []))
+        with tempfile.TemporaryDirectory() as folder:
+            Path(folder, 'ours.yaml').write_text(BINDING_VISITS)
+            duties, listed = self.compare(rows, [Path(folder, 'ours.yaml')], not_held=['core-group-held'])
+        self.assertEqual((duties, len(duties)), (listed, 1))
+
+    def test_work_that_the_source_does_not_record_is_overdue_in_neither(self):
+        self.assertEqual(self.compare(assessed_late('North')), ([('2026-08-03',)], [('2026-08-03',)]))
+        self.assertEqual(self.compare(assessed_late('North'), not_held=['assessment-completed']), ([], []))
+
+
 class Command(unittest.TestCase):
     def setUp(self):
         folder = tempfile.TemporaryDirectory()
@@ -276,6 +306,12 @@ class Command(unittest.TestCase):
         self.sync(TUESDAY, {'c-1': [*on_plan('North'), row('went-missing', MONDAY)]}, status=1)
         self.assertEqual(pick(self.read_csv(TUESDAY, status=1), 'Status', 'Record', 'Team', 'Change'),
                          [('stale', '', '', ''), ('urgent', 'c-1', 'North', 'new')])
+
+    def test_a_caseload_has_the_team_and_worker_from_the_rows(self):
+        self.sync(MONDAY, {'c-1': assessed_late('Northfield', 'w-17')})
+        caseload = safeguard.Caseload(self.cases, year=MONDAY, today=MONDAY)
+        self.assertEqual(pick(caseload.overdue, 'child', 'due', 'team', 'worker'),
+                         [('c-1', '2026-08-03', 'Northfield', 'w-17')])
 
     def test_wrong_options_are_rejected(self):
         self.sync(MONDAY, {'c-1': assessed_late('North')})

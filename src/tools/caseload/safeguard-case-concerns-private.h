@@ -21,6 +21,8 @@ typedef struct _SafeguardCaseConcerns
   SafeguardCaseYear dates;   /* that they are taken to cover */
   gboolean has_every_review; /* no record was imported during care */
   SafeguardListOmissions omissions;
+  SafeguardWalkReport nights; /* the last syncs of the folders whose files the library opened */
+  char *unsynced;             /* see safeguard_unsynced_describe() */
   /* What the records need today, apart from the duties that a caseload lists. */
   guint n_in_danger, n_to_protect, n_other_overdue;
 } SafeguardCaseConcerns;
@@ -29,6 +31,8 @@ typedef struct _SafeguardCaseConcerns
 
 gboolean safeguard_case_rows_add_record_file (
     SafeguardCaseRows *rows, const char *name, GBytes *bytes, gboolean is_misnamed, GError **error);
+/* Call it after reading the file at @path, which may be in a fed folder. */
+void safeguard_case_rows_find_nights (SafeguardCaseRows *rows, const char *path);
 /* Call it after the last file. A record that cannot be used is a data error. */
 gboolean safeguard_case_rows_load_concerns (SafeguardCaseRows *rows, GError **error);
 

@@ -7,6 +7,7 @@
 #include "safeguard-area-record-private.h"
 #include "safeguard-extract-private.h"
 #include "safeguard-issue-remedy-private.h"
+#include "safeguard-out-of-date-private.h"
 
 static gboolean
 begin (SafeguardCaseRows *rows, const char *name, GError **error)
@@ -45,6 +46,26 @@ safeguard_case_rows_add_record_file (
   rows->untold = 0;
 
   return TRUE;
+}
+
+void
+safeguard_case_rows_find_nights (SafeguardCaseRows *rows, const char *path)
+{
+  if (rows->concerns != NULL && path != NULL)
+    safeguard_walk_report_add_nights (&rows->concerns->nights, path);
+}
+
+/* A caller that reads the files itself says what it found beside them. */
+static void
+check_nights (SafeguardCaseRows *rows)
+{
+  SafeguardCaseConcerns *self = rows->concerns;
+  g_auto (SafeguardUnsynced) unsynced = safeguard_unsynced_find (
+      rows->found->nights != NULL ? rows->found->nights : self->nights.nights, self->as_at);
+
+  self->unsynced = safeguard_unsynced_describe (&unsynced);
+  self->n_in_danger += unsynced.n_in_danger;
+  self->n_to_protect += unsynced.n_urgent;
 }
 
 static void
@@ -100,6 +121,7 @@ safeguard_case_rows_load_concerns (SafeguardCaseRows *rows, GError **error)
   if (!safeguard_loader_run (rows->concerns->loader, take_loaded, rows, error))
     return FALSE;
   g_clear_pointer (&rows->concerns->loader, safeguard_loader_free);
+  check_nights (rows);
   rows->spot = (SafeguardCaseSpot){rows->concerns->name, 0, 0};
 
   return safeguard_case_rows_report_progress (rows, rows->untold, error);
