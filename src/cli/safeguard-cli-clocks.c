@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "safeguard-cli-clocks-private.h"
+#include "safeguard-cli-known-times-private.h"
 
 /* "Wed 30 Oct 2019", the longest that a day is written. */
 #define DAY_WIDTH 15
@@ -71,7 +72,7 @@ static char *
 due_or_why_not (JsonObject *clock, const char *member)
 {
   const char *state = safeguard_json_text (clock, "state");
-  char *due = safeguard_json_moment (clock, member);
+  char *due = safeguard_cli_describe_due (clock, member);
 
   if (due != NULL)
     return due;

@@ -4,6 +4,7 @@
 #include "safeguard-cli-clocks-private.h"
 #include "safeguard-cli-day-private.h"
 #include "safeguard-cli-deadline-private.h"
+#include "safeguard-cli-known-times-private.h"
 
 static struct
 {
@@ -56,11 +57,12 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
   JsonObject *clock = safeguard_json_element (answer, "clocks", 0);
   g_autofree char *opens = safeguard_json_moment (clock, "opens");
   g_autofree char *state = safeguard_cli_clock_state (clock);
+  g_autofree char *due = g_strndup (safeguard_json_text (clock, "due"), safeguard_cli_has_due_range (clock) ? sizeof "2026-01-08" - 1 : sizeof "2026-01-08T09:00:00+00:00" - 1);
 
   safeguard_cli_print_summary (answer, page);
   /* The date as a program reads it, for people who paste. */
   safeguard_page_field (page, "due",
-                        is_several_times (clock) ? NULL : safeguard_json_text (clock, "due"));
+                        is_several_times (clock) ? NULL : due);
   safeguard_page_field (page, "window opens", opens);
   safeguard_page_field (page, "status", *state != '\0' ? state : NULL);
   print_notes (answer, page);

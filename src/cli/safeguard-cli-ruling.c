@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "safeguard-cli-first-private.h"
+#include "safeguard-cli-known-times-private.h"
 
 #define ALARM "immediate-danger"
 /* What is late is a step of the summary. */
@@ -31,7 +32,7 @@ void
 safeguard_cli_print_policy (JsonObject *ruling, SafeguardPage *page)
 {
   const char *name = safeguard_json_text (safeguard_json_object (ruling, "policy"), "name");
-  g_autofree char *at = safeguard_json_moment (ruling, "at");
+  g_autofree char *at = safeguard_cli_describe_at (ruling);
   g_autofree char *known = safeguard_json_moment (ruling, "known");
   g_autofree char *text = g_strconcat (name, at != NULL ? "; as at " : "", at != NULL ? at : "",
                                        known != NULL ? "; as known on " : "", known, NULL);

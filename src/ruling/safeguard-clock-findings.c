@@ -36,7 +36,10 @@ safeguard_clock_has_assumed_start (const SafeguardClock *clock)
 char *
 safeguard_clock_describe_due (SafeguardClock *clock)
 {
-  g_autofree char *due = safeguard_clock_name_due (clock);
+  const SafeguardDue *range = &clock->dates.due;
+  /* Another finding says that the time is not known. */
+  gboolean is_whole_day = range->range != 0 && range->instant == safeguard_day_number_to_instant (range->day) && safeguard_due_to_latest (range).day == range->day;
+  g_autofree char *due = is_whole_day ? safeguard_day_number_to_text (range->day) : safeguard_clock_name_due (clock);
 
   return due != NULL && safeguard_clock_has_assumed_start (clock)
              ? g_strconcat (due, " (assumed)", NULL)
@@ -51,13 +54,22 @@ safeguard_clock_name_latest (SafeguardClock *clock)
   return latest.day != 0 ? safeguard_moment_to_text (&latest) : NULL;
 }
 
+/* Such as "the start of Thu 12 Nov 2026". (transfer full) */
+static char *
+name_edge (const char *edge, SafeguardDayNumber day)
+{
+  g_autofree char *date = safeguard_day_number_to_text (day);
+
+  return g_strdup_printf ("the %s of %s", edge, date);
+}
+
 static SafeguardFinding *
 make_range_finding (SafeguardClock *clock, const SafeguardDue *due)
 {
   SafeguardMoment first = safeguard_due_to_moment (due);
   SafeguardMoment last = safeguard_moment_from_instant (safeguard_due_get_last_instant (due));
-  g_autofree char *earliest = safeguard_moment_to_text (&first);
-  g_autofree char *latest = safeguard_moment_to_text (&last);
+  g_autofree char *earliest = first.instant == safeguard_day_number_to_instant (first.day) ? name_edge ("start", first.day) : safeguard_moment_to_text (&first);
+  g_autofree char *latest = safeguard_due_to_latest (due).has_time ? safeguard_moment_to_text (&last) : name_edge ("end", last.day);
 
   return safeguard_finding_new (
       "start-time-not-known", NULL, NULL, "name", safeguard_clock_get_name (clock), "time",
