@@ -91,6 +91,11 @@ class Ties(unittest.TestCase):
         feed.send(start, *(f'{vote} sequence={number}' for number, vote in enumerate(votes)))
         self.assertNotIn('check-order', feed.work)
 
+    def test_an_answer_on_the_first_date_has_no_earlier_task_to_answer(self):
+        history = ('2 facts child-seriously-harmed abuse-or-neglect-known-or-suspected in-area ; '
+                   '2 immediate-action-done action=strategy-discussion ; 2 immediate-action-done action=other-children')
+        self.assertEqual(Feed(history, kind='incident').work, work(typed(history, kind='incident')))
+
     def test_a_tick_confirms_the_order(self):
         history = child(400), '9 case-closed ; 9 referral-received ; 2 looked-after-child-visited ; 2 went-missing', \
             '2 early-help-began'
@@ -198,6 +203,12 @@ class Import(unittest.TestCase):
         for numbers, danger in ((1, 2, 3), False), ((1, 3, 2), True):
             numbered = [{**event, 'sequence': number} for number, event in zip(numbers, events)]
             self.assertEqual(area().import_record('concern', numbered).evaluate().summary.danger, danger)
+
+    def test_nor_to_end_a_task_but_it_is_otherwise_kept(self):
+        self.assertEqual(self.refusal(rows(child(9), '5 went-missing ; 2 went-missing ; 2 child-found-or-returned')),
+                         'wrong-value')
+        events = rows(child(2), '2 case-closed ; 2 facts abuse')
+        self.assertIn('strategy-discussion', work(area().import_record('concern', events)))
 
     def test_recorded_gives_the_order(self):
         events = [{**event, 'recorded': f'{event["at"]}T1{number}:00'} for number, event in enumerate(self.EVENTS)]
