@@ -153,12 +153,31 @@ safeguard_case_code_is_next_episode (const char *text)
 guint
 safeguard_case_code_read_legal_status (const char *text)
 {
+  /* Mosaic gives the SSDA903 code, and Liquidlogic the description. */
+  static const struct
+  {
+    const char *words;
+    guint status;
+  } statuses[] = {
+      {"c1", SAFEGUARD_CASE_STATUS_INTERIM_ORDER},
+      {"interim care order", SAFEGUARD_CASE_STATUS_INTERIM_ORDER},
+      {"c2", SAFEGUARD_CASE_STATUS_FULL_ORDER},
+      {"full care order", SAFEGUARD_CASE_STATUS_FULL_ORDER},
+      {"l1", SAFEGUARD_CASE_STATUS_POLICE_PROTECTION},
+      {"police protection", SAFEGUARD_CASE_STATUS_POLICE_PROTECTION},
+      {"l2", SAFEGUARD_CASE_STATUS_EMERGENCY_ORDER},
+      {"emergency protection", SAFEGUARD_CASE_STATUS_EMERGENCY_ORDER},
+      {"private fostering", SAFEGUARD_CASE_STATUS_PRIVATE_FOSTERING},
+      {"privately fostered", SAFEGUARD_CASE_STATUS_PRIVATE_FOSTERING},
+  };
+
   if (safeguard_case_code_is_short_breaks (text))
     return SAFEGUARD_CASE_STATUS_SHORT_BREAKS;
+  for (guint i = 0; i < G_N_ELEMENTS (statuses); i++)
+    if (has_word (text, statuses[i].words))
+      return statuses[i].status;
 
-  return has_word (text, "c1") || has_word (text, "interim care order")
-             ? SAFEGUARD_CASE_STATUS_INTERIM_ORDER
-             : 0;
+  return 0;
 }
 
 guint

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "safeguard-case-rows-private.h"
+#include "safeguard-case-history-private.h"
 #include "safeguard-extract-private.h"
 
 /* The tables of the Standard Safeguarding Dataset. They refer to each other by ID and can be given
@@ -30,6 +30,9 @@ typedef enum
   SAFEGUARD_DATASET_CLA_VISITS,
   SAFEGUARD_DATASET_CLA_HEALTH,
   SAFEGUARD_DATASET_MISSING,
+  SAFEGUARD_DATASET_CONTACTS, /* only a sync reads these three */
+  SAFEGUARD_DATASET_CARE_PLANS,
+  SAFEGUARD_DATASET_CARE_LEAVERS,
   SAFEGUARD_DATASET_INVOLVEMENTS,
   SAFEGUARD_DATASET_PERSON,
   SAFEGUARD_DATASET_N_TABLES,
@@ -47,6 +50,9 @@ typedef enum
   SAFEGUARD_DATASET_ROLE_END,   /* a date */
   SAFEGUARD_DATASET_ROLE_TYPE,
   SAFEGUARD_DATASET_ROLE_DETAIL, /* a name, status or outcome */
+  SAFEGUARD_DATASET_ROLE_ANSWER, /* yes or no */
+  SAFEGUARD_DATASET_ROLE_TEAM,
+  SAFEGUARD_DATASET_ROLE_WORKER,
   SAFEGUARD_DATASET_N_ROLES,
 } SafeguardDatasetRole;
 
@@ -55,6 +61,7 @@ typedef struct
   const char *name; /* without the table's prefix */
   SafeguardCaseField field;
   SafeguardDatasetRole role;
+  gboolean is_needed; /* a sync cannot use the table without it */
 } SafeguardDatasetColumn;
 
 typedef struct
@@ -85,18 +92,33 @@ typedef struct
   int person;                           /* the column, or -1 */
   gboolean month_first[SAFEGUARD_DATASET_N_ROLES];
   gboolean has_rows;
+  GHashTable *unseen; /* the link and date of each visit that did not see a child; or NULL */
 } SafeguardDatasetTable;
 
 /* If @extract is a table of the dataset, takes it to read later and returns TRUE. */
 gboolean safeguard_case_rows_keep_dataset_table (SafeguardCaseRows *self,
                                                  const char *name,
                                                  SafeguardExtract **extract);
-/* Returns the person ID for a row, from its own column or through its link. Returns NULL for a row
- * about a team or worker, and for a broken link, which it reports. */
-const char *safeguard_dataset_table_find_person (SafeguardDatasetTable *self,
-                                                 SafeguardCaseRows *rows,
-                                                 const SafeguardExtractRow *row,
-                                                 const SafeguardCaseSpot *spot);
+/* Returns the person IDs for a row. They come from its own column, for which @own is used, or
+ * through its link, which siblings can share. Returns NULL for a row about a team or worker, and
+ * for a broken link, which it reports. */
+const GSList *safeguard_dataset_table_find_people (SafeguardDatasetTable *self,
+                                                   SafeguardCaseRows *rows,
+                                                   const SafeguardExtractRow *row,
+                                                   GSList *own);
+/* Returns 0 if the cell is empty, or cannot be read, which it reports. */
+SafeguardDayNumber safeguard_dataset_table_read_date (const SafeguardDatasetTable *self,
+                                                      SafeguardCaseRows *rows,
+                                                      const SafeguardExtractRow *row,
+                                                      SafeguardDatasetRole role);
+/* Returns NULL if the cell has no key. (transfer full) */
+char *safeguard_dataset_read_key (const char *text);
+/* Adds a row to the history. @episode has what the caller knows about it. */
+void safeguard_dataset_table_add_episode (const SafeguardDatasetTable *self,
+                                          SafeguardCaseRows *rows,
+                                          const SafeguardExtractRow *row,
+                                          SafeguardCaseFrame *frame,
+                                          SafeguardEpisode episode);
 /* Applies the table's rules to the fields of a row. Returns FALSE if the row is not counted. */
 gboolean safeguard_dataset_table_take_row (SafeguardDatasetTable *self,
                                            SafeguardCaseRows *rows,

@@ -43,7 +43,7 @@ typedef enum
   SAFEGUARD_CASE_FIELD_DEATH,
   SAFEGUARD_CASE_FIELD_ENDED_WITH, /* why a case or care ended; only a death matters */
   SAFEGUARD_CASE_FIELD_AUTHORITY,
-  SAFEGUARD_CASE_FIELD_EXPECTED_BIRTH, /* only its presence matters */
+  SAFEGUARD_CASE_FIELD_EXPECTED_BIRTH, /* 1 if it is not a date */
   SAFEGUARD_CASE_FIELD_INITIAL_CATEGORY,
   SAFEGUARD_CASE_FIELD_LATEST_CATEGORY,
   /* For safeguard-case-care-private.h. A column of dates has only the latest one if its heading has

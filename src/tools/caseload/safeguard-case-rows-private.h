@@ -16,6 +16,7 @@
 typedef gboolean (*SafeguardCaseWatch) (gsize read, gpointer data);
 
 typedef struct _SafeguardCareRecords SafeguardCareRecords;
+typedef struct _SafeguardCaseHistory SafeguardCaseHistory;
 
 /* A location in the files. */
 typedef struct
@@ -62,6 +63,7 @@ struct _SafeguardCaseRows
   GHashTable *unclear;      /* see safeguard-case-unclear-private.h; or NULL */
   gboolean has_every_visit; /* to looked-after children, not only the latest */
   struct _SafeguardCaseConcerns *concerns; /* or NULL if there are no stored records */
+  SafeguardCaseHistory *history;           /* NULL unless the files are read for `safeguard sync` */
   SafeguardNotUsed *not_used;
   guint n_other_files;      /* in folders */
   char *lost_zeros;         /* a sentence about IDs that may have lost them, or NULL */
@@ -269,7 +271,7 @@ const char *safeguard_case_rows_get_unknown (const SafeguardCaseRows *self,
 typedef struct
 {
   guint64 has;    /* a bit for each field that is there, though it may be empty */
-  guint64 unread; /* and for each yes/no answer that could not be read */
+  guint64 unread; /* and for each date or yes/no answer that could not be read */
   guint64 blank;  /* and for each that is empty */
   SafeguardDayNumber days[SAFEGUARD_CASE_N_FIELDS]; /* a date, a count or a yes/no answer */
   char codes[2][4];                                 /* why an episode of care began and ended */
@@ -354,6 +356,11 @@ const SafeguardCaseHolder *safeguard_case_rows_get_holder (const SafeguardCaseRo
 
 /* --- the readers, which fail if they do not recognise the file */
 
+/* Reads a file in any format. */
+gboolean safeguard_case_rows_read_bytes (SafeguardCaseRows *rows,
+                                         const char *name,
+                                         GBytes *bytes,
+                                         GError **error);
 gboolean safeguard_case_rows_read_xml (SafeguardCaseRows *self,
                                        const char *name,
                                        GInputStream *stream,

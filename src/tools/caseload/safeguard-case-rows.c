@@ -5,6 +5,7 @@
 
 #include "safeguard-case-care-private.h"
 #include "safeguard-case-codes-private.h"
+#include "safeguard-case-history-private.h"
 #include "safeguard-case-overlaps-private.h"
 #include "safeguard-case-unclear-private.h"
 #include "safeguard-cell-private.h"
@@ -69,6 +70,7 @@ safeguard_case_rows_free (SafeguardCaseRows *self)
 
   g_clear_pointer (&self->dataset, safeguard_case_dataset_free);
   g_clear_pointer (&self->concerns, safeguard_case_concerns_free);
+  g_clear_pointer (&self->history, safeguard_case_history_free);
   g_clear_pointer (&self->unclear, g_hash_table_unref);
   g_hash_table_unref (self->places);
   g_ptr_array_unref (self->ids);
@@ -158,7 +160,9 @@ safeguard_case_frame_set (SafeguardCaseFrame *self,
   switch (safeguard_case_field_says (field))
     {
     case SAFEGUARD_CASE_SAYS_DAY:
-      return safeguard_cell_read_day (text, length, FALSE, value);
+      known = safeguard_cell_read_day (text, length, FALSE, value);
+      self->unread |= known ? 0 : SAFEGUARD_CASE_BIT (field);
+      return known;
     case SAFEGUARD_CASE_SAYS_YES_OR_NO:
       known = safeguard_case_code_read_yes (field, text, &yes);
       *value = yes ? 1 : 0;
@@ -172,7 +176,8 @@ safeguard_case_frame_set (SafeguardCaseFrame *self,
       return known;
     case SAFEGUARD_CASE_SAYS_TEXT:
     default:
-      if (field == SAFEGUARD_CASE_FIELD_EXPECTED_BIRTH)
+      if (field == SAFEGUARD_CASE_FIELD_EXPECTED_BIRTH
+          && !safeguard_cell_read_day (text, length, FALSE, value))
         *value = 1;
       if (field == SAFEGUARD_CASE_FIELD_INITIAL_CATEGORY
           || field == SAFEGUARD_CASE_FIELD_LATEST_CATEGORY)
@@ -416,6 +421,13 @@ safeguard_case_rows_add_frame (SafeguardCaseRows *self,
 
   self->filled_of_file |= frame->has & ~frame->blank;
   safeguard_case_rows_take_life (self, known, frame);
+  /* A census does not record whether a referral is still waiting for its decision. */
+  if (self->history != NULL)
+    safeguard_case_history_add_frame (
+        self, frame,
+        (SafeguardEpisode){.child = child,
+                           .has_outcome
+                           = safeguard_case_frame_has (frame, SAFEGUARD_CASE_FIELD_REFERRAL)});
   safeguard_care_take_frame (self, frame, child);
   for (guint i = 0; i < G_N_ELEMENTS (pairs); i++)
     {

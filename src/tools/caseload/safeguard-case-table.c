@@ -24,6 +24,7 @@ typedef struct
   const SafeguardExtractRow *names; /* the headings, or NULL if none were found */
   guint place;                      /* of that row */
   GArray *fields;                   /* of SafeguardCaseField, by column */
+  guint n_headings;                 /* including empty ones at the end */
   int group;                        /* the column for --by, or -1 */
   int child;
   char *id_heading;            /* of that column */
@@ -250,6 +251,7 @@ set_field (const SafeguardCaseRows *self,
       good = cell->length == 0 || read_day (self, cell, month_first, &day);
       safeguard_case_frame_set (frame, field, "", 0);
       frame->days[field] = good ? day : 0;
+      frame->unread |= good ? 0 : SAFEGUARD_CASE_BIT (field);
       return good;
     }
 
@@ -284,10 +286,15 @@ take_field (SafeguardCaseRows *self,
   if (cell.kind == SAFEGUARD_CELL_NOT_CALCULATED && !safeguard_case_field_is_holder (field))
     {
       safeguard_case_frame_set (frame, field, "", 0);
+      if (safeguard_case_field_says (field) == SAFEGUARD_CASE_SAYS_DAY)
+        frame->unread |= SAFEGUARD_CASE_BIT (field);
       report_not_calculated (self, spot, field, SAFEGUARD_CASE_COSTS_VALUE);
     }
   else if (!set_field (self, frame, field, &cell, month_first))
     safeguard_case_rows_report_unread (self, spot, field);
+  if (self->history != NULL && safeguard_case_field_says (field) == SAFEGUARD_CASE_SAYS_DAY
+      && (frame->unread & SAFEGUARD_CASE_BIT (field)) != 0)
+    safeguard_case_history_get_table (self->history)->n_unread_dates++;
 }
 
 /* --- rows */
@@ -448,32 +455,17 @@ take_authority (SafeguardCaseRows *self, const Columns *columns, const Safeguard
     safeguard_case_rows_take_authority (self, number);
 }
 
-/* Returns NULL if the row has no child. (transfer full) */
-static char *
-find_id (SafeguardCaseRows *self,
-         const SafeguardCaseSpot *spot,
-         const Columns *columns,
-         const SafeguardExtractRow *row)
+static void
+check_year (SafeguardCaseRows *self,
+            const SafeguardCaseSpot *spot,
+            const Columns *columns,
+            const SafeguardExtractRow *row)
 {
-  SafeguardCell id = safeguard_cell_read (safeguard_extract_field (row, (guint)columns->child));
-
-  if (is_report_line (columns, row, &id))
-    return NULL;
-  if (columns->dataset != NULL)
-    {
-      const char *person = safeguard_dataset_table_find_person (columns->dataset, self, row, spot);
-
-      if (person == NULL)
-        return NULL;
-      id = safeguard_cell_read (person);
-    }
   if (columns->year != 0 && safeguard_case_stack_read_year (&columns->stack, row) == 0)
     safeguard_case_rows_report (
         self, spot, SAFEGUARD_CASE_N_FIELDS, SAFEGUARD_CASE_COSTS_VALUE,
         SAFEGUARD_ERROR_WRONG_VALUE,
         "the year of the return cannot be read, so the row is counted in the latest year");
-
-  return read_id (self, spot, &id);
 }
 
 /* The text in a column, or NULL if @column is -1. The dataset has IDs for teams and workers. */
@@ -491,26 +483,17 @@ get_text (const Columns *columns, const SafeguardExtractRow *row, int column)
              : text;
 }
 
-/* FALSE if the row has no child, or is not counted. */
+/* Reads the row for the child whose ID is @bare. Returns FALSE if it is not counted. */
 static gboolean
-read_row (SafeguardCaseRows *self,
-          const SafeguardCaseSpot *spot,
-          const Columns *columns,
-          const SafeguardExtractRow *row)
+read_cells (SafeguardCaseRows *self,
+            const SafeguardCaseSpot *spot,
+            const Columns *columns,
+            const SafeguardExtractRow *row,
+            const char *bare)
 {
   SafeguardCaseFrame frame;
-  g_autofree char *bare = NULL;
   guint32 child = 0;
 
-  if (row->fault != NULL)
-    {
-      safeguard_case_rows_report (self, spot, SAFEGUARD_CASE_N_FIELDS, SAFEGUARD_CASE_COSTS_ROW,
-                                  SAFEGUARD_ERROR_MALFORMED_ROW, row->fault);
-      return FALSE;
-    }
-  bare = find_id (self, spot, columns, row);
-  if (bare == NULL)
-    return FALSE;
   if (*bare == '0')
     ((SafeguardCaseFile *)self->files->pdata[self->files->len - 1])->has_padded_id = TRUE;
   self->reading = 0;
@@ -519,7 +502,6 @@ read_row (SafeguardCaseRows *self,
   if (columns->counts && !only_describes (columns))
     child = safeguard_case_rows_get_child (self, bare);
   self->reading = 0;
-  self->spot = *spot;
   safeguard_case_frame_clear (&frame);
   for (guint i = 0; i < MIN (row->n_fields, columns->fields->len); i++)
     {
@@ -549,6 +531,72 @@ read_row (SafeguardCaseRows *self,
   safeguard_case_rows_add_frame (self, &frame, child, 0);
 
   return TRUE;
+}
+
+/* Returns FALSE if the row does not fit the headings. Its cells may then be in the wrong columns.
+ */
+static gboolean
+count_for_history (SafeguardHistoryTable *table,
+                   const Columns *columns,
+                   const SafeguardExtractRow *row)
+{
+  table->n_rows++;
+  table->is_cut
+      = row->fault != NULL
+        || (!row->has_types
+            && (row->n_fields < columns->fields->len || row->n_held > columns->n_headings));
+  if (table->is_cut)
+    g_array_append_val (table->broken_lines, row->line);
+  for (guint i = 0; i < table->headings->len; i++)
+    if (table->headings->pdata[i] != NULL && (int)i != columns->child)
+      table->n_values[i] += safeguard_cell_read (safeguard_extract_field (row, i)).length > 0;
+
+  return !table->is_cut;
+}
+
+/* Returns FALSE if the row has no child, or is not counted. A history counts every known child's
+ * row. */
+static gboolean
+read_row (SafeguardCaseRows *self,
+          const SafeguardCaseSpot *spot,
+          const Columns *columns,
+          const SafeguardExtractRow *row)
+{
+  const char *text = safeguard_extract_field (row, (guint)columns->child);
+  SafeguardCell id = safeguard_cell_read (text);
+  SafeguardHistoryTable *table
+      = self->history != NULL ? safeguard_case_history_get_table (self->history) : NULL;
+  GSList own = {(gpointer)text};
+  gboolean is_counted = FALSE;
+
+  self->spot = *spot;
+  if ((row->fault == NULL && is_report_line (columns, row, &id))
+      || (table != NULL && !count_for_history (table, columns, row)))
+    return FALSE;
+  if (row->fault != NULL)
+    {
+      safeguard_case_rows_report (self, spot, SAFEGUARD_CASE_N_FIELDS, SAFEGUARD_CASE_COSTS_ROW,
+                                  SAFEGUARD_ERROR_MALFORMED_ROW, row->fault);
+      return FALSE;
+    }
+  check_year (self, spot, columns, row);
+  for (const GSList *person = columns->dataset != NULL ? safeguard_dataset_table_find_people (
+                                                             columns->dataset, self, row, &own)
+                                                       : &own;
+       person != NULL; person = person->next)
+    {
+      id = safeguard_cell_read (person->data);
+
+      g_autofree char *bare = read_id (self, spot, &id);
+
+      if (bare != NULL)
+        is_counted |= read_cells (self, spot, columns, row, bare)
+                      || (table != NULL && g_hash_table_contains (self->places, bare));
+    }
+  if (table != NULL)
+    ++*(is_counted ? &table->n_values[columns->child] : &table->n_unlinked);
+
+  return is_counted;
 }
 
 /* Whether the table has more than children's ids, teams and workers. */
@@ -778,6 +826,46 @@ begin_dataset_file (SafeguardCaseRows *self, SafeguardCaseFile *file, const Colu
     }
 }
 
+/* Returns NULL for any table of SSDA903 that a sync does not use. */
+static const char *
+name_history_table (const Columns *columns)
+{
+  if (columns->dataset != NULL)
+    return safeguard_dataset_get_schema (columns->dataset->kind)->name;
+  if (find_column (columns, SAFEGUARD_CASE_FIELD_CARE_EPISODE) >= 0)
+    return "the SSDA903 table of episodes";
+  if (find_column (columns, SAFEGUARD_CASE_FIELD_CARE_REVIEW) >= 0)
+    return "the SSDA903 table of reviews";
+  if (find_column (columns, SAFEGUARD_CASE_FIELD_MISSING) >= 0)
+    return "the SSDA903 table of missing episodes";
+
+  return NULL;
+}
+
+/* A heading is spelt as in the specification, so that its case can change between nights. */
+static void
+begin_history_table (SafeguardCaseHistory *history, const char *name, const Columns *columns)
+{
+  GPtrArray *headings = g_ptr_array_new_with_free_func (g_free);
+  const SafeguardDatasetTable *table = columns->dataset;
+
+  for (guint i = 0; i < columns->fields->len; i++)
+    {
+      const char *heading = safeguard_extract_field (columns->names, i);
+      const SafeguardDatasetColumn *column
+          = table != NULL ? safeguard_dataset_find_column (table->kind, heading) : NULL;
+      g_autofree char *bare = safeguard_case_name_strip (heading);
+
+      g_ptr_array_add (headings,
+                       column != NULL
+                           ? g_strjoin ("_", safeguard_dataset_get_schema (table->kind)->prefix,
+                                        column->name, (char *)NULL)
+                       : field_at (columns, i) != SAFEGUARD_CASE_N_FIELDS ? g_ascii_strup (bare, -1)
+                                                                          : NULL);
+    }
+  safeguard_case_history_begin_table (history, name_history_table (columns), name, headings);
+}
+
 /* The heading of each column that is not read, and otherwise NULL. The dataset's tables have a
  * published layout, so nobody expects their other columns to be read. (transfer full) */
 static GPtrArray *
@@ -837,6 +925,9 @@ read_file (SafeguardCaseRows *self,
   note_columns (self, file, columns);
   if (columns->dataset != NULL)
     begin_dataset_file (self, file, columns);
+  columns->n_headings = columns->names->n_fields;
+  if (self->history != NULL)
+    begin_history_table (self->history, name, columns);
 
   g_autoptr (GPtrArray) unknown = list_unknown_headings (columns, file);
 

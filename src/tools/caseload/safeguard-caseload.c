@@ -130,8 +130,11 @@ read_lists (SafeguardCaseRows *rows, const char *name, GBytes *bytes, GError **e
               : safeguard_case_rows_read_table) (rows, name, bytes, error);
 }
 
-static gboolean
-read_bytes (SafeguardCaseRows *rows, const char *name, GBytes *bytes, GError **error)
+gboolean
+safeguard_case_rows_read_bytes (SafeguardCaseRows *rows,
+                                const char *name,
+                                GBytes *bytes,
+                                GError **error)
 {
   g_autoptr (GInputStream) stream
       = is_xml (bytes) ? g_memory_input_stream_new_from_bytes (bytes) : NULL;
@@ -200,7 +203,7 @@ read_input (SafeguardCaseRows *rows, SafeguardInput *input, GError **error)
   const char *name = safeguard_input_get_name (input), *source = safeguard_input_get_source (input);
 
   if (safeguard_input_peek_bytes (input) != NULL)
-    return read_bytes (rows, name, safeguard_input_peek_bytes (input), error);
+    return safeguard_case_rows_read_bytes (rows, name, safeguard_input_peek_bytes (input), error);
   if (safeguard_input_get_path (input) != NULL
       && g_file_test (safeguard_input_get_path (input), G_FILE_TEST_IS_DIR))
     return read_folder (rows, safeguard_input_get_path (input), error);
@@ -217,7 +220,7 @@ read_input (SafeguardCaseRows *rows, SafeguardInput *input, GError **error)
       g_autoptr (GBytes) bytes
           = safeguard_file_read_stream (source, stream, SAFEGUARD_EXTRACT_MAX_BYTES + 1, error);
 
-      return bytes != NULL && read_bytes (rows, name, bytes, error);
+      return bytes != NULL && safeguard_case_rows_read_bytes (rows, name, bytes, error);
     }
 
   gint64 size = safeguard_input_find_size (input);
@@ -820,7 +823,7 @@ safeguard_caseload_read_bytes_watched (GBytes *const *files,
       g_autofree char *name
           = names != NULL ? g_strdup (names[i]) : g_strdup_printf ("file %" G_GSIZE_FORMAT, i + 1);
 
-      if (!read_bytes (self->rows, name, files[i], error))
+      if (!safeguard_case_rows_read_bytes (self->rows, name, files[i], error))
         return NULL;
     }
 

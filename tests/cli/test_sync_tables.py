@@ -1,0 +1,423 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""`safeguard sync` on a folder of standard tables. It starts from the sample in examples/files."""
+import csv
+import io
+import json
+import os
+import pathlib
+import shutil
+import unittest
+
+from nights import NightTest
+
+FILES = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT'], 'examples', 'files')
+MONDAY, TUESDAY = '2026-11-09', '2026-11-10'
+PRESSING = 'danger', 'urgent', 'today', 'overdue'
+SAMPLE_WORK = {('001001', 'first-review-conference'), ('001003', 'assessment'), ('001004', 'report-missing'),
+               ('001005', 'contact-decision')}
+CENSUS = """<Message><Header><CollectionDetails><ReferenceDate>{year}-03-31</ReferenceDate></CollectionDetails></Header>
+<Children><Child><ChildIdentifiers><LAchildID>A</LAchildID><PersonBirthDate>2018-05-01</PersonBirthDate>
+</ChildIdentifiers><CINdetails><CINreferralDate>2025-09-01</CINreferralDate><ReferralNFA>false</ReferralNFA>
+<Assessments><AssessmentActualStartDate>2025-09-01</AssessmentActualStartDate></Assessments></CINdetails></Child>
+<Child><ChildIdentifiers><LAchildID>B</LAchildID><PersonBirthDate>2018-05-01</PersonBirthDate></ChildIdentifiers>
+<CINdetails><CINreferralDate>2023-09-01</CINreferralDate><ReferralNFA>false</ReferralNFA><ChildProtectionPlans>
+<CPPstartDate>2023-10-02</CPPstartDate><Reviews><CPPreviewDate>2025-05-01</CPPreviewDate>
+<CPPreviewDate>2025-09-01</CPPreviewDate></Reviews></ChildProtectionPlans></CINdetails></Child>
+<Child><ChildIdentifiers><LAchildID>C</LAchildID><PersonBirthDate>2018-05-01</PersonBirthDate>
+<PersonDeathDate>2025-10-01</PersonDeathDate></ChildIdentifiers><CINdetails>
+<CINreferralDate>2025-06-02</CINreferralDate><CINclosureDate>2025-10-06</CINclosureDate>
+<ReasonForClosure>RC2</ReasonForClosure><Assessments><AssessmentActualStartDate>2025-06-02</AssessmentActualStartDate>
+<AssessmentAuthorisationDate>2025-07-01</AssessmentAuthorisationDate></Assessments></CINdetails></Child>
+</Children></Message>"""
+
+
+class TablesTest(NightTest):
+    def setUp(self):
+        super().setUp()
+        self.tables = {path.stem[4:]: list(csv.reader(path.read_text().splitlines()))
+                       for path in (FILES / 'ssd-tables').iterdir()}
+
+    def make_command(self, *options, at=MONDAY):
+        return ('sync', 'tables', 'cases', '--area', 'leeds', '--at', f'{at}T02:00', *options,
+                *([] if (self.folder / 'cases').exists() else ['--live-from', at]))
+
+    def write(self):
+        shutil.rmtree(self.folder / 'tables', ignore_errors=True)
+        (self.folder / 'tables').mkdir()
+        for name, lines in self.tables.items():
+            text = io.StringIO()
+            csv.writer(text).writerows(lines)
+            self.file(f'tables/ssd_{name}.csv', text.getvalue())
+
+    def load(self, *options, **settings):
+        self.write()
+        return self.sync(None, *options, **settings)
+
+    def load_held(self, *options, at=TUESDAY):
+        self.write()
+        return self.hold(None, *options, at=at)
+
+    def add(self, table, line):
+        self.tables[table].append(line.split(','))
+
+    def set(self, table, key, column, value):
+        headings = self.tables[table][0]
+        [line] = [line for line in self.tables[table] if line[0] == key]
+        line[[name.endswith(column) for name in headings].index(True)] = value
+
+    def drop_column(self, table, column):
+        place = [name.endswith(column) for name in self.tables[table][0]].index(True)
+        for line in self.tables[table]:
+            del line[place]
+
+    def delete(self, *children):
+        for name, lines in self.tables.items():
+            self.tables[name] = [line for line in lines if not set(children) & set(line)]
+
+    def add_plans(self, count):
+        """Well-run children on protection plans. Returns their ids."""
+        children = [f'002{number:03}' for number in range(count)]
+        for key, child in enumerate(children, 500):
+            self.add('person', f'{child},2018-01-01,,')
+            self.add('cin_episodes', f'{key},{child},2026-09-01,Assessment,N,,,1')
+            self.add('cin_assessments', f'{key},{child},{key},2026-09-01,2026-09-17')
+            self.add('cp_plans', f'{key},{key},{child},2026-09-18,,N')
+            self.add('cp_visits', f'{key},{child},{key},2026-11-03,Y')
+            self.add('involvements', f'{key},{child},{key},101,CW,2,2026-09-18,')
+        return children
+
+    def list_work(self, at=MONDAY):
+        _, out, _ = self.run_command('show', 'cases', '--at', f'{at}T08:00', '--csv')
+        return {(row['Record'], row['Checklist id'].split('@')[0])
+                for row in csv.DictReader(io.StringIO(out.lstrip('\ufeff'))) if row['Status'] in PRESSING}
+
+    def read_members(self, record):
+        stored = json.loads((self.folder / 'cases' / f'{record}.json').read_text())
+        return {name: value for name, value in stored.items() if name.startswith('x-')}
+
+    def list_types(self, record):
+        return {key: row['type'] for key, row in self.read_rows(record).items()}
+
+
+class MappingTest(TablesTest):
+    def test_sample(self):
+        report = self.load()
+        self.assertEqual((report['created'], report['problems'], report['history_ended_protection']), (7, [], []))
+        self.assertEqual([query['record'] for query in report['queries']], ['001006'])
+        self.assertEqual(self.list_work(), SAMPLE_WORK)
+        self.assertEqual(self.read_members('001001'), {'x-team': 'Safeguarding North', 'x-worker': 'B. Hughes'})
+        self.assertEqual(self.read_members('001005'), {})
+
+    def test_same_tables_saved_another_way(self):
+        self.load()
+        before = self.read_files()
+        for name, (headings, *lines) in self.tables.items():
+            rows = [[heading.upper() for heading in headings], *reversed(lines), *lines[:1]]
+            text = io.StringIO()
+            csv.writer(text, delimiter=';').writerows(
+                ['/'.join(reversed(cell.split('-'))) + ' 00:00' if cell.count('-') == 2 else cell or 'NULL'
+                 for cell in row] for row in rows)
+            self.file(f'tables/ssd_{name}.csv', (text.getvalue() + '\r\n(3 rows affected)\r\n').encode('utf-16'))
+        self.file('tables/ssd_voice_of_child.csv', '')
+        self.file('tables/notes.docx', 'x')
+        report = self.sync(None, at=TUESDAY)
+        self.assertEqual(self.read_files(), before)
+        self.assertEqual(report['unread_files'], ['notes.docx', 'ssd_voice_of_child.csv'])
+
+    def test_late_row_adds_only_itself(self):
+        self.load()
+        before = self.read_rows('001001')
+        self.add('cp_visits', '56,001001,51,2026-08-03,Y')
+        self.assertEqual(self.load(at=TUESDAY)['changed'], 1)
+        after = self.read_rows('001001')
+        self.assertEqual(after.keys() - before.keys(), {'visit-2026-08-03'})
+        self.assertEqual([row['at'] for key, row in after.items() if row.get('recorded', '') >= TUESDAY
+                          and before.get(key, {}).get('at') != row['at']], ['2026-08-03'])
+
+    def test_meetings_that_were_not_held(self):
+        self.add('cp_reviews', f'56,001001,51,{MONDAY}')
+        self.add('cp_reviews', '57,001001,51,2026-12-01')
+        self.add('cp_reviews', '58,001001,51,')
+        self.set('cla_reviews', '63', 'cancelled', 'Y')
+        self.load()
+        self.assertLess({('001001', 'first-review-conference'), ('001004', 'looked-after-second-review')},
+                        self.list_work())
+
+    def test_no_ending_ends_another_episode(self):
+        self.add('cp_plans', '56,11,001001,2026-08-03,2026-08-10,N')
+        self.add('cin_assessments', '29,001003,13,2026-09-01,2026-09-08')
+        self.add('cin_episodes', '18,001003,2026-09-14,No further action,Y,,,1')
+        self.add('contacts', '3,001003,2026-09-21,No further action')
+        self.add('cp_plans', '57,,001005,2026-01-05,,Y')
+        self.load()
+        self.assertLessEqual(SAMPLE_WORK, self.list_work())
+        self.assertEqual(set(self.list_types('001005')), {'person', 'contact-2026-11-04'})
+
+    def test_work_under_a_refused_referral_is_checked(self):
+        self.set('cin_episodes', '13', 'nfa', 'Y')
+        report = self.load()
+        self.assertIn('001003', [query['record'] for query in report['queries']])
+        self.assertIn(('001003', 'assessment'), self.list_work())
+
+    def test_referral_on_the_date_of_closure(self):
+        self.set('cin_plans', '31', 'end_date', '2026-11-02')
+        self.set('cin_episodes', '17', 'close_date', '2026-11-02')
+        self.add('cin_episodes', '18,001007,2026-11-02,,N,,,1')
+        self.load()
+        self.assertEqual(self.list_work() - SAMPLE_WORK, {('001007', 'referral-decision')})
+
+    def test_return_interview(self):
+        for number, (offered, accepted) in enumerate([('Y', 'Y'), ('Y', 'N'), ('NA', ''), ('Y', ''), ('N', '')]):
+            self.add('missing', f'{number},001007,2026-10-0{number + 1},M,2026-10-0{number + 1},{offered},{accepted}')
+        self.add('missing', '9,001007,2026-10-20,Away,,,')
+        self.load()
+        rows = self.list_types('001007')
+        self.assertEqual({key: kind for key, kind in rows.items() if key.startswith('interview')},
+                         {'interview-2026-10-01': 'return-home-interview-held',
+                          'interview-2026-10-02': 'return-home-interview-declined',
+                          'interview-2026-10-03': 'return-home-interview-declined'})
+        self.assertNotIn('missing-2026-10-20', rows)
+
+    def test_history_without_its_referral_has_no_work(self):
+        for child in range(1008, 1015):
+            self.add('person', f'00{child},2015-01-01,,')
+        self.add('cin_visits', '34,001008,2026-10-28,Y')
+        self.add('legal_status', '66,001009,C2,2016-01-04,')
+        self.add('cin_plans', '35,,001010,2021-01-04,2022-01-04')
+        self.add('missing', '67,001011,2026-11-02,M,2026-11-03,Y,Y')
+        self.add('legal_status', '68,001012,L1,2026-03-02,2026-03-04')
+        self.add('missing', '69,001013,2026-11-02,M,2026-11-03,,')
+        self.add('missing', '70,001006,2026-10-02,M,2026-10-03,Y,Y')
+        self.add('cin_plans', '36,,001014,2021-01-04,2022-01-04')
+        self.add('contacts', '3,001014,2026-11-04,')
+        self.load()
+        self.assertEqual(self.list_work() - SAMPLE_WORK,
+                         {('001013', 'return-home-interview'), ('001014', 'contact-decision')})
+
+    def test_no_task_stays_that_the_tables_cannot_end(self):
+        for child in '001002', '001004', '001007':
+            self.set('person', child, 'death_date', '2026-10-30')
+        self.tables['missing'].pop()
+        self.add('legal_status', '66,001001,L1,2026-10-05,2026-10-07')
+        self.add('legal_status', '67,001001,L2,2026-10-07,2026-10-14')
+        self.add('missing', '68,001001,2026-10-19,M,2026-10-24,Y,Y')
+        self.add('person', '001008,,2027-01-20,')
+        self.add('cin_episodes', '18,001008,2026-10-19,Private fostering,N,,,1')
+        self.load()
+        self.assertEqual(self.list_work(), SAMPLE_WORK - {('001004', 'report-missing')})
+
+    def test_absent_table_is_not_checked(self):
+        del self.tables['cp_reviews']
+        self.load()
+        self.assertEqual(self.list_work(), SAMPLE_WORK - {('001001', 'first-review-conference')})
+
+    def test_unreadable_start_is_not_lost(self):
+        self.load()
+        self.set('cp_plans', '51', 'start_date', '17/17/2026')
+        report = self.load(at=TUESDAY, status=1)
+        self.assertIn(('001001', 'plan-undated', 'rejected'),
+                      [(one['record'], one['row'], one['outcome']) for one in report['problems']])
+        self.assertIn('ssd_cp_plans.csv, line 2', [query['place'] for query in report['queries']])
+        self.assertIn(('001001', 'first-review-conference'), self.list_work(TUESDAY))
+
+
+class MosaicTest(TablesTest):
+    """Its visits and allocations have only a referral's ID, which siblings share."""
+
+    def setUp(self):
+        super().setUp()
+        self.add('person', '001008,2018-02-02,,')
+        self.add('cin_episodes', '17,001008,2026-07-06,Assessment,N,,,1')
+        self.add('cin_plans', '39,17,001008,2026-08-21,')
+        self.tables['cin_plans'][0][0] = 'cin_plan_id'
+        self.tables['cin_visits'] = [['cinv_cin_visit_id', 'cinv_cin_plan_id', 'cinv_cin_visit_date',
+                                      'cinv_cin_visit_seen']]
+        for line in '1,17,2026-09-01,Y', '1,17,2026-09-01,Y', '2,17,2026-10-28,Y', '2,17,2026-10-28,N':
+            self.add('cin_visits', line)
+        self.drop_column('involvements', 'person_id')
+        for line in self.tables['involvements'][1:]:
+            line[3] = 'ALLWKR'
+        self.tables['professionals'] = [['prof_professional_id', 'prof_staff_id'], ['', '101']]
+
+    def test_sync(self):
+        self.load()
+        for child in '001007', '001008':
+            self.assertEqual(self.read_members(child), {'x-team': 'Safeguarding North', 'x-worker': '101'})
+            self.assertLess({'visit-2026-09-01', 'attempt-2026-10-28'}, set(self.list_types(child)))
+            self.assertNotIn('visit-2026-10-28', self.list_types(child))
+
+    def test_caseload(self):
+        self.write()
+        files = [f'tables/ssd_{name}.csv' for name in self.tables]
+        status, out, err = self.run_command('caseload', *files, '--period', MONDAY,
+                                            '--list', 'child-in-need-visits', '--csv')
+        self.assertEqual(status, 0, err)
+        lines = [line for line in out.splitlines() if '001007' in line or '001008' in line]
+        self.assertEqual(len(lines), 2, out)
+        for line in lines:
+            self.assertIn('Safeguarding North', line)
+            self.assertIn('2026-09-01', line)
+
+
+class ChangesTest(TablesTest):
+    def test_deleted_child(self):
+        self.load()
+        tables = dict(self.tables)
+        self.delete('001001')
+        report = self.load(at=TUESDAY)
+        self.assertEqual((report['deleted'], report['merged'], report['omitted']), (['001001'], [], []))
+        self.assertEqual(self.read_rows('001001'), {})
+        self.assertEqual(self.read_members('001001')['x-team'], 'Safeguarding North')
+        self.assertEqual(self.load(at=TUESDAY)['changed'], 0)
+        self.tables = tables
+        self.load(at=TUESDAY)
+        self.assertIn(('001001', 'first-review-conference'), self.list_work(TUESDAY))
+
+    def merge(self, *children):
+        self.load()
+        self.delete('001003')
+        for child in children:
+            self.add('cin_episodes', f'9{child},{child},2026-08-17,Assessment,N,,,1')
+        return self.load(at=TUESDAY)
+
+    def test_merged_child(self):
+        self.assertEqual(self.merge('001006')['merged'], [{'record': '001003', 'into': '001006'}])
+        self.assertEqual(self.read_members('001003')['x-merged-into'], '001006')
+        self.assertEqual({child for child, step in self.list_work(TUESDAY) if step == 'assessment'}, {'001006'})
+
+    def test_two_gainers_are_not_a_merge(self):
+        self.assertEqual(self.merge('001005', '001006')['merged'], [])
+
+    def test_reallocation(self):
+        self.load()
+        self.set('involvements', '73', 'end_date', MONDAY)
+        self.add('involvements', f'76,001003,13,101,CW,2,{MONDAY},')
+        self.add('involvements', f'77,001003,13,103,IRO,3,{MONDAY},')
+        self.assertEqual(self.load(at=TUESDAY)['changed'], 1)
+        members = self.read_members('001003')
+        self.assertEqual(members.pop('x-team-since')[:16], f'{TUESDAY}T02:00')
+        self.assertEqual(members, {'x-team': 'Safeguarding North', 'x-worker': 'B. Hughes',
+                                   'x-team-before': 'Assessment'})
+
+    def test_decided_contact_is_not_lost(self):
+        self.add('contacts', '3,001007,2026-11-05,')
+        self.load()
+        self.set('contacts', '3', 'json', 'Link to open case')
+        self.load(at=TUESDAY)
+        self.assertEqual(self.read_members('001007')['x-settled'], ['contact-2026-11-05'])
+        self.assertNotIn('001007', [child for child, _ in self.list_work(TUESDAY)])
+
+
+class HeldTest(TablesTest):
+    def test_list_is_out_of_date_without_new_tables(self):
+        self.load(at='2026-11-13')  # a Friday
+        self.assertFalse(self.is_out_of_date(at='2026-11-15T08:00'))
+        self.load(at='2026-11-16')
+        self.assertTrue(self.is_out_of_date(at='2026-11-16T08:00'))
+
+    def test_broken_nights(self):
+        children = self.add_plans(16)
+        self.load()
+        good = json.dumps(self.tables)
+
+        def shrink():
+            del self.tables['cp_visits'][-5:]
+
+        def end_plans():
+            for line in self.tables['cp_plans'][1:]:
+                line[4] = MONDAY
+
+        def lose_zeros(table):
+            for line in self.tables[table]:
+                line[:] = [cell.lstrip('0') for cell in line]
+
+        def spoil_dates():
+            for line in self.tables['cp_visits'][1:]:
+                line[3] = '00:00.0'
+
+        for why, name, can_accept, spoil in [
+                ('shrunk', 'ssd_cp_visits', True, shrink),
+                ('table-gone', 'ssd_cp_reviews', True, lambda: self.tables.pop('cp_reviews')),
+                ('table-gone', 'ssd_cp_plans', False, lambda: self.tables.pop('cp_plans')),
+                ('column-gone', 'ssd_cp_plans', True, lambda: self.drop_column('cp_plans', 'ola')),
+                ('column-gone', 'ssd_cp_plans.csv', False, lambda: self.drop_column('cp_plans', 'end_date')),
+                ('cut', 'ssd_cp_plans.csv', False, lambda: self.add('cp_plans', '99,11,0010')),
+                ('unread', 'ssd_cp_visits.csv', False, spoil_dates),
+                ('stages-ended', 'protection-plan', True, end_plans),
+                ('ids-changed', 'ssd_cp_plans.csv', False, lambda: lose_zeros('cp_plans')),
+                ('unlinked', 'ssd_involvements.csv', False, lambda: lose_zeros('involvements')),
+                ('unlinked', 'ssd_person', False, lambda: lose_zeros('person')),
+                ('type-lost', 'referral-received', True, lambda: self.delete(*children[:6]))]:
+            with self.subTest(why=why, name=name):
+                self.tables = json.loads(good)
+                spoil()
+                report = self.load_held()
+                self.assertTrue(any(one['why'] == why and name in one['problem'] for one in report['held']),
+                                report['held'])
+                self.assertEqual(report['accept'] is not None, can_accept)
+        self.assertTrue(self.is_out_of_date(at=f'{TUESDAY}T08:00'))
+        self.assertEqual(self.load('--accept', report['accept'], at=TUESDAY)['deleted'], children[:6])
+        self.assertFalse(self.is_out_of_date(at=f'{TUESDAY}T08:00'))
+
+    def test_held_night_names_children(self):
+        self.load()
+        self.tables.pop('cp_reviews')
+        self.add('missing', f'67,001001,{MONDAY},Missing,,,')
+        self.set('person', '001002', 'death_date', MONDAY)
+        self.add('legal_status', f'68,001003,L1,{MONDAY},')
+        self.add('s47_enquiry', f'69,17,001007,{MONDAY},,N,')
+        self.assertEqual({row['record'] for row in self.load_held()['urgent']},
+                         {'001001', '001002', '001003', '001007'})
+        state = json.loads((self.folder / 'cases' / '.last-night' / 'leeds-concern').read_text())
+        self.assertEqual({row['record']: row['team'] for row in state['unstored']}['001003'], 'Assessment')
+
+    def test_one_old_table(self):
+        self.write()
+        path = self.folder / 'tables' / 'ssd_cp_visits.csv'
+        os.utime(path, (0, path.stat().st_mtime - 3 * 24 * 3600))
+        self.assertEqual(self.hold(None)['why'], {'older'})
+
+    def test_first_load_of_a_bad_table_writes_nothing(self):
+        self.drop_column('cin_episodes', 'close_date')
+        self.assertEqual(self.load_held(at=MONDAY)['why'], {'column-gone'})
+        self.assertFalse((self.folder / 'cases').exists())
+
+    def test_errors_name_the_file(self):
+        for name, content in [('ssd_cp_visits.csv', ''), ('ssd_cp_visits.csv', '54,001001,51,2026-11-03,Y\n'),
+                              ('list.csv', 'Child ID,Date of referral\n1,2026-01-05\n'),
+                              ('census.xml', CENSUS.format(year=2026)), ('census.xml', CENSUS[:400])]:
+            with self.subTest(name=name, content=content[:20]):
+                self.write()
+                self.file(f'tables/{name}', content)
+                self.assertIn(name, json.dumps(self.sync(None, status=1)['error']))
+                self.assertFalse((self.folder / 'cases').exists())
+
+
+class ReturnsTest(TablesTest):
+    def setUp(self):
+        super().setUp()
+        (self.folder / 'tables').mkdir()
+        self.file('tables/census.xml', CENSUS.format(year=2026))
+        self.file('tables/header.csv', 'CHILD,SEX,DOB\nD,1,01/02/2015\nE,2,01/02/2015\n')
+        self.file('tables/episodes.csv', 'CHILD,DECOM,RNE,LS,PLACE,DEC,REC\nD,02/06/2025,S,V2,U6,01/09/2025,X1\n'
+                                         'D,01/09/2025,L,C1,U6,,\nE,02/06/2025,S,V4,K2,,\n')
+        self.file('tables/reviews.csv', 'CHILD,DOB,REVIEW\nD,01/02/2015,20/06/2025\nD,01/02/2015,12/09/2025\n')
+
+    def test_same_overdue_work_as_the_caseload(self):
+        report = self.sync(None, at='2026-03-31')
+        self.assertEqual((report['created'], report['returns_end']), (5, None))
+        self.assertEqual({pair for pair in self.list_work('2026-03-31') if 'manager' not in pair[1]},
+                         {('A', 'assessment'), ('B', 'review-conference'), ('D', 'looked-after-later-review')})
+        self.assertEqual(self.list_types('E')['breaks-2025-06-02'], 'short-breaks-began')
+
+    def test_list_after_the_year_is_out_of_date(self):
+        self.assertEqual(self.sync(None)['returns_end'], '2026-03-31')
+        self.assertTrue(self.is_out_of_date(at=f'{MONDAY}T08:00'))
+
+    def test_two_years_are_rejected(self):
+        self.file('tables/later.xml', CENSUS.format(year=2027))
+        self.assertIn('census.xml', json.dumps(self.sync(None, status=1)['error']))
+
+
+if __name__ == '__main__':
+    unittest.main()
