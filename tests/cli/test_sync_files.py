@@ -76,6 +76,10 @@ class Cells(NightTest):
                     row = self.load(content)['1']
                     self.assertEqual((row['text'], row['at']), (text, '2026-12-01'))
 
+    def test_null_is_not_a_note(self):
+        report = self.sync(join_lines(NOTES, 'c1,1,note,2026-12-01,NULL'), status=1)
+        self.assertEqual([problem['outcome'] for problem in report['problems']], ['rejected'])
+
     def test_a_workbooks_time_reads_as_its_csv_does(self):
         head = 'record,id,type,at,time'
         sheet = [head.split(','), ['c1', 1, 'child-found-or-returned', 46358, (14 * 60 + 10) / 1440]]

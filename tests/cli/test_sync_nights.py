@@ -190,6 +190,21 @@ class Limits(NightTest):
         code = self.hold(make_file(['b' + shared[1:], make_row('b', 2, 'child-seen', '2026-12-07')]))['accept']
         self.assertEqual((self.sync(None, '--accept', code)['omitted'], self.read_rows('a')), (['a'], before))
 
+    def test_only_another_spelling_with_all_its_rows_and_danger_takes_over_protective_rows(self):
+        old = [make_row('c01', 1, 'referral-received', '2026-12-01'), 'c01,2,facts,2026-12-07,yes,,']
+        for number, (new, rows) in enumerate([('sibling', old), ('c1', [old[0], old[1].replace('yes', 'no')])]):
+            with self.subTest(new):
+                self.sync(make_file(old), folder=f'cases{number}')
+                changed = make_file(row.replace('c01', new) for row in rows)
+                code = self.sync(changed, folder=f'cases{number}', status=1)['accept']
+                report = self.sync(None, '--accept', code, folder=f'cases{number}', status=1)
+                self.assertEqual((report['retracted'], 'c01' in report['in_danger']), (0, True))
+
+    def test_fewer_rows_may_have_fewer_values(self):
+        rows = [f'c{number},1,facts,2026-12-01,no,{"no" * (number < 40)},' for number in range(100)]
+        self.sync(make_file(rows))
+        self.assertNotIn('column-emptied', self.hold(make_file(rows[9:]))['why'])
+
     def test_a_column_is_emptied(self):
         rows = [f'c{number},1,facts,2026-12-01,no,no,' for number in range(8)]
 
@@ -220,10 +235,21 @@ class Limits(NightTest):
                 'c2,2,facts,2026-12-07,yes,', 'c4,2,facts,2026-12-07,no,') + 'c3,3,note,2026-12-01,,5 ft 2"' + ending)
             self.assertEqual(report['in_danger'], ['line 3'])
 
+    def test_a_swallowed_row_with_no_date_reports_danger_too(self):
+        report = self.hold(join_lines('record,id,type,at,immediate-danger,text', 'c1,1,note,2026-12-01,,"Mum said',
+                                      'c4,2,facts,2026-12-07,no,', 'c2,2,facts,,yes,', 'c3,3,note,2026-12-01,,5 ft 2"'))
+        self.assertEqual(report['in_danger'], ['line 4'])
+
     def test_an_older_export(self):
         self.file('rows.csv', make_file(self.load(1)[:-1]))
         os.utime(self.folder / 'rows.csv', (0, 1000))
         self.assertEqual(self.hold(None)['why'], {'older'})
+
+    def test_clocks_can_differ_by_an_hour(self):
+        for rows, written in (make_rows(1), 9000), (make_rows(2), 6000):
+            self.file('rows.csv', make_file(rows))
+            os.utime(self.folder / 'rows.csv', (0, written))
+            self.assertEqual(self.sync(None)['created'], 1)
 
     def test_a_quotation_mark_swallows_a_row(self):
         self.assertEqual(self.hold(join_lines(
@@ -339,6 +365,10 @@ class HeldNight(NightTest):
     def test_a_row_with_no_record_makes_the_list_incomplete(self):
         self.sync(make_file([*self.rows, make_row('', 'x', 'went-missing', '2026-12-07')]), status=1)
         self.assertEqual([row['Record'] for row in self.list_due() if row['Status'] == 'unreadable'], ['line 82'])
+
+    def test_a_few_stray_words_with_no_record_do_not(self):
+        self.sync(make_file([*self.rows, 'Some words']), status=1)
+        self.assertEqual({row['Status'] for row in self.list_due()} & {'overdue', 'unreadable'}, {'overdue'})
 
     def test_the_wrong_kind_leaves_no_mark(self):
         for content in make_file(self.rows), '':

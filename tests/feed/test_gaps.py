@@ -24,6 +24,15 @@ class WithdrawnApproval(unittest.TestCase):
             self.assertNotIn(DISCUSSION, feed.work)
             self.assertIn(DISCUSSION, feed.send(abuse(9), closure + mark).work)
 
+    def test_even_if_the_mark_is_in_its_reason(self):
+        closure = '5 case-closed covers=r2'
+        feed = Feed(abuse(9), f'{closure} reason=Done {OK}', ago=2).send(abuse(9), f'{closure} reason=N/A')
+        self.assertEqual((feed.having('rejected'), DISCUSSION in feed.work), (set(), True))
+
+    def test_a_note_that_was_always_such_a_mark_can_be_amended(self):
+        feed = Feed(PLAN, '2 note text=None').send(PLAN, '1 note text=None')
+        self.assertEqual(feed.having('changed'), {'r9'})
+
     def test_but_it_does_not_replace_the_reason_for_a_referral(self):
         feed = Feed(child(9), f'1 referral-received reason={TOLD}')
         before = feed.work
@@ -48,6 +57,11 @@ class Missing(unittest.TestCase):
         for first, second in (5, 1), (1, 5):
             kept = PLAN, f'{first} facts sexual-abuse'
             self.assertEqual(Feed(*kept, f'{second} facts abuse id=x').send(*kept).having('to-decide'), {'x'})
+
+    def test_but_not_a_routine_note_or_an_earlier_row_beside_that_report(self):
+        kept = PLAN, '5 facts sexual-abuse'
+        for row in '1 note text=Routine new-concern=no', '40 facts good-progress':
+            self.assertEqual(Feed(*kept, f'{row} id=x').send(*kept).having('retracted'), {'x'}, row)
 
     def test_or_would_delay_a_deadline(self):
         later = child(9), '3 referral-received id=b'
@@ -86,6 +100,10 @@ class Amended(unittest.TestCase):
     def test_or_a_death_that_only_a_rejected_row_had(self):
         self.assertEqual([Feed(PLAN, '1 facts child-died ref=7').send(PLAN, f'1 facts {fact}').table['r9'][1]
                           for fact in ('neglect=no', 'child-died ref=8')], ['protection-ended', 'unknown-fact'])
+
+    def test_but_not_if_the_corrected_row_now_counts(self):
+        corrected = Feed(PLAN, '1 contact-received ref=7').send(PLAN, '1 contact-received')
+        self.assertEqual(corrected.table['r9'], ('changed', None))
 
     def test_but_not_if_a_new_row_ended_it(self):
         feed = Feed(PLAN, '2 facts immediate-danger')
@@ -131,6 +149,9 @@ class Rejected(unittest.TestCase):
     def test_so_is_a_yes_in_a_record_that_has_no_facts(self):
         feed = Feed('3 raised kind=between-practitioners by=school ; 1 facts sexual-abuse', kind='dispute')
         self.assertIn('read-row', feed.pressing)
+
+    def test_a_row_that_only_identifies_the_child_is_only_corrected(self):
+        self.assertEqual(Feed(PLAN, '0 facts date-of-birth=soon').work, Feed(PLAN).work | {'correct-row'})
 
     def test_a_no_or_routine_text_raises_no_alarm(self):
         for row in 'facts neglect=f abuse=0 ref=7', 'child-seen details="Seen at home, and doing well."':
@@ -272,6 +293,10 @@ class AfterDanger(unittest.TestCase):
 
 
 class Size(unittest.TestCase):
+    def test_only_the_first_unknown_types_get_slow_advice(self):
+        table = area().create('concern').sync(rows(*(f'{40 - n} child-seen{n}' for n in range(40))))
+        self.assertEqual(['child-seen' in row['problem'] for row in table.rows], [True] * 20 + [False] * 20)
+
     def test_a_thousand_rejected_rows_each_get_a_task(self):
         visits = rows(*(f'{number // 3} child-seen id=v{number}' for number in range(1000)))
         record = area().create('concern')

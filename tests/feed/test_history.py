@@ -103,6 +103,22 @@ class Closures(unittest.TestCase):
                 self.assertEqual([old.danger, old.send(CLOSED, danger).danger], [False, False])
         self.assertTrue(Feed(CLOSED, '280 facts neglect', ago=5, live=5).send(CLOSED, danger).danger)
 
+    def test_only_another_type_or_date_makes_an_old_row_new(self):
+        danger = '280 immediate-danger'
+        for old, new, counts in (('280 visit-attempted', danger, True), ('281 immediate-danger', danger, True),
+                                 (danger, f'{danger} x-checked=yes', False)):
+            with self.subTest(new):
+                self.assertEqual(Feed(CLOSED, old, ago=5, live=5).send(CLOSED, new).danger, counts)
+
+    def test_a_late_report_outlasts_a_night_in_which_it_or_its_closure_was_lost(self):
+        danger = '280 facts immediate-danger'
+        feed = Feed(CLOSED, '285 facts sexual-abuse id=a', ago=5, live=5)
+        whole = CLOSED, '285 facts sexual-abuse id=a', f'{danger} id=b'
+        feed.send(*whole, ago=4)
+        self.assertEqual(feed.send(*whole[:2], ago=3).having('to-decide'), {'b'})
+        feed.send(CLOSED.replace('case-closed', 'case-closd'), *whole[1:], ago=2)
+        self.assertTrue(feed.send(*whole).danger)
+
     def test_a_disclosure_that_is_added_to_an_old_note_is_a_new_arrival(self):
         note = f'280 note text={TOLD}'
         as_new_row = Feed(CLOSED, ago=5, live=5).send(CLOSED, note).work

@@ -132,6 +132,12 @@ class Ties(unittest.TestCase):
         self.assertTrue(Feed('80 facts immediate-danger ; 70 immediate-danger-ended ; 70 facts immediate-danger',
                              *ties).danger)
 
+    def test_a_task_asks_if_too_many_dates_are_in_doubt(self):
+        agreed = (f'80 action-agreed action=A{n} what=Write' for n in range(70))
+        ties = (f'{n} action-changed action=A{n} due=~{ago}' for n in range(70) for ago in (-20, -30 - n))
+        feed = Feed(child(80), *agreed, *ties)
+        self.assertEqual((feed.having('rejected'), 'check-order' in feed.work), (set(), True))
+
     def test_no_guess_is_made_long_before_live_from(self):
         history = accepted(300), f'270 assessment-completed ; 269 case-closed {OK} ; 269 referral-received'
         self.assertEqual([Feed(*history, live=live).record.evaluate().status for live in (177, 176)],
@@ -203,6 +209,10 @@ class Import(unittest.TestCase):
         for numbers, danger in ((1, 2, 3), False), ((1, 3, 2), True):
             numbered = [{**event, 'sequence': number} for number, event in zip(numbers, events)]
             self.assertEqual(area().import_record('concern', numbered).evaluate().summary.danger, danger)
+
+    def test_one_late_entry_is_not_a_list_that_is_newest_first(self):
+        events = rows('2 strategy-discussion ; 3 facts sexual-abuse record-keeper=social-worker')
+        self.assertIn('strategy-discussion', work(area().import_record('concern', events)) - Feed(events).work)
 
     def test_nor_to_end_a_task_but_it_is_otherwise_kept(self):
         self.assertEqual(self.refusal(rows(child(9), '5 went-missing ; 2 went-missing ; 2 child-found-or-returned')),
