@@ -7,6 +7,8 @@
 #include "feed/safeguard-feed-private.h"
 #include "safeguard-cell-private.h"
 #include "safeguard-document-write-private.h"
+#include "safeguard-event-fields-private.h"
+#include "safeguard-words-prose-private.h"
 #include "safeguard-error-danger-private.h"
 #include "safeguard-file-whole-private.h"
 #include "safeguard-heading-private.h"
@@ -371,11 +373,45 @@ has_danger (Reader *self, const SafeguardExtractRow *row)
          && safeguard_row_has_danger (self->danger_words, safeguard_document_get_root (line));
 }
 
+/* Whether the line has a sign as its type, a "yes" to a fact, or words that read as harm. */
+static gboolean
+may_report_harm (Reader *self, const SafeguardExtractRow *row)
+{
+  g_autoptr (SafeguardDocument) line
+      = self->trial->kind->is_about_child
+            ? safeguard_document_write_record ("line", write_stray, &(Line){self, row}, NULL)
+            : NULL;
+
+  if (line == NULL)
+    return FALSE;
+
+  const SafeguardNode *cells = safeguard_document_get_root (line);
+  const char *type = safeguard_node_say (cells, "type"), *text = safeguard_node_say (cells, "text");
+  g_autoptr (SafeguardFields) own
+      = type != NULL ? safeguard_area_record_get_fields (self->trial, type, NULL) : NULL;
+  g_autoptr (SafeguardFields) facts
+      = safeguard_area_record_get_fields (self->trial, SAFEGUARD_EVENT_FACTS, NULL);
+
+  SAFEGUARD_NODE_FOREACH (cell, facts != NULL ? cells : NULL)
+    {
+      const SafeguardField *fact = safeguard_fields_find (facts, cell->key);
+
+      if (fact != NULL && fact->type == SAFEGUARD_FIELD_ANSWER
+          && safeguard_word_to_answer (cell->text) == 1)
+        return TRUE;
+    }
+
+  return (own != NULL && own->sign != NULL)
+         || (text != NULL
+             && safeguard_words_read_prose (text, SAFEGUARD_PROSE_FOR_ALL) >= SAFEGUARD_PROSE_HARM);
+}
+
 static void
 add_stray (Reader *self, const SafeguardExtractRow *row, const char *problem)
 {
-  SafeguardStrayLine stray = {name_line (self, row->line), problem, has_danger (self, row),
-                              row->fault != NULL || row->n_held >= N_REQUIRED};
+  SafeguardStrayLine stray
+      = {name_line (self, row->line), problem, has_danger (self, row),
+         row->fault != NULL || row->n_held >= N_REQUIRED, may_report_harm (self, row)};
 
   g_array_append_val (self->source->strays, stray);
 }

@@ -43,6 +43,15 @@ class FolderTest(unittest.TestCase):
         listed = area().list_due(self.folder)
         self.assertEqual({row['record'] for row in listed if row['state'] == 'urgent'}, {'c1', 'c2'})
 
+    def test_a_line_with_no_record_is_for_today_if_it_may_report_harm(self):
+        for line, is_urgent in ((f',a,facts,{day(1)},yes', True), (f',a,went-missing,{day(1)},', True),
+                                ('She told me that her uncle raped her last weekend.', True),
+                                (f',a,facts,{day(1)},no', False), (f',a,child-seen,{day(1)},', False)):
+            with self.subTest(line):
+                self.sync(['record,id,type,at,sexual-abuse', *(f'{row},' for row in ROWS[1:]), line])
+                listed = {(row['record'], row['state']) for row in area().list_due(self.folder)}
+                self.assertEqual(bool(listed & {('line 10', 'urgent'), ('line 10', 'danger')}), is_urgent)
+
     def test_an_error_still_reports_danger(self):
         with self.assertRaises(safeguard.Error) as caught:
             self.sync([*ROWS, DANGER], live_from=None)
