@@ -167,6 +167,9 @@ add_runs (Sums *self, Count *const *at, gssize step, guint n, gboolean is_all)
   double sum = 0;
   guint n_unknown = 0;
 
+  /* Every count will be hidden, and thousands of equal rows would give millions of sums. */
+  if (safeguard_report_sums_are_spent (self))
+    return;
   for (guint i = 1; total != NULL && i <= n && (is_all || sum < total->value); i++)
     {
       Count *part = at[step * (gssize)i];
