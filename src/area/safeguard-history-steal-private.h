@@ -3,6 +3,8 @@
 
 #include "safeguard-history-private.h"
 
+/* A copy of @event with another date, to replace it. (transfer full) */
+SafeguardEvent *safeguard_event_copy_at (SafeguardEvent *event, SafeguardMoment at);
 /* Takes @event, which replaces the one at @position in a history that has not been shared. */
 void safeguard_history_replace (SafeguardHistory *self, guint position, SafeguardEvent *event);
 /* The same, but the events from @position move up. An id still finds the first event that has it.

@@ -252,6 +252,76 @@ class WrongPupil(unittest.TestCase):
             self.assertIn('note-reviewed', tasks(record))
             self.assertNotRegex(record.document('referral', 'html').decode(), 'suggests [^.<]*sexual')
 
+    def test_a_typo_reopens_nothing(self):
+        for answers in {'child_told': 'confirmed'}, {'child_told': 'rejected'}:
+            record = self.confirm(**answers)
+            for item in record.evaluate().checklist:
+                if item.act == 'step-done' and item.state == 'due':
+                    record.add(item.act, item.fields)
+            record.add('referral-sent')
+            before = tasks(record)
+            record.correct('e2', 'Typo', text=self.WORDS.replace('upset', 'upest'))
+            self.assertEqual(tasks(record), before)
+            record.correct('e2', 'More', text=self.WORDS + ' Her dad punched her.')
+            self.assertIn('refer', tasks(record))
+
+    def withdraw(self, record):
+        record.retract('e2', 'Wrong pupil')
+        answer(record, 'rejected', 'sexual-abuse')
+        return record
+
+    def test_the_only_note_leaves_nothing_to_do(self):
+        record = self.withdraw(self.confirm())
+        self.assertEqual((tasks(record), record.evaluate().status), (set(), 'closed'))
+        self.assertEqual(list(record.area.list_due([record])), [])
+        record.add('note', text=HIT)
+        self.assertIn('refer', tasks(record))
+
+    def test_any_other_report_keeps_its_work(self):
+        for entry in (('facts', {'neglect': 'yes'}), ('facts', {'immediate-danger': 'unknown'}),
+                      ('note', {'text': 'She was late.'}), ('referral-received', {})):
+            record = self.confirm()
+            record.add(*entry)
+            self.assertTrue(tasks(self.withdraw(record)), entry)
+        record = self.withdraw(self.confirm())
+        record.add('facts', age=10)
+        self.assertIn('find-out', tasks(record))
+
+    def test_a_ticked_task_does_not_repeat_the_allegation(self):
+        record = self.confirm()
+        record.add('step-done', step='fgm-report@e3')
+        self.assertNotIn('fgm', self.withdraw(record).document('record', 'html').decode().lower())
+
+
+class DatedAfterItsMeeting(unittest.TestCase):
+    def hold(self, *, first=False):
+        record = create('concern')
+        record.add('facts', at='2027-01-20', record_keeper='social-worker', age=9)
+        if first:
+            record.add('strategy-discussion', at='2027-01-27')
+        record.add('note', id='n', text=WrongPupil.WORDS)
+        record.add('note-reviewed', note='n', sexual_abuse='confirmed', child_told='confirmed')
+        if not first:
+            record.add('strategy-discussion', at='2027-01-27')
+        return record
+
+    def says_why(self, record):
+        result = record.evaluate()
+        found = [finding.message for finding in result.findings if finding.code == 'event-before-start']
+        return any(message in result.summary.notices for message in found)
+
+    def test_it_says_so_until_the_date_is_corrected(self):
+        record = self.hold()
+        self.assertEqual(('strategy-discussion' in tasks(record), self.says_why(record)), (True, True))
+        record.correct('n', 'Date', at='2027-01-26')
+        self.assertEqual(('strategy-discussion' in tasks(record), self.says_why(record)), (False, False))
+
+    def test_a_meeting_that_was_entered_first_answers_nothing(self):
+        record = self.hold(first=True)
+        before = tasks(record)
+        record.correct('n', 'Date', at='2027-01-26')
+        self.assertEqual((tasks(record), self.says_why(record)), (before, False))
+
 
 if __name__ == '__main__':
     unittest.main()

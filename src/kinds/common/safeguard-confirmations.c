@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-confirmations-private.h"
 
-#include <string.h>
-
 #include "safeguard-case-facts-private.h"
 #include "safeguard-history-index-private.h"
 #include "safeguard-history-steal-private.h"
 #include "safeguard-next-step-private.h"
 #include "safeguard-note-review-private.h"
+#include "safeguard-note-typos-private.h"
 #include "safeguard-plain-notes-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-step-wording-private.h"
@@ -143,76 +142,6 @@ read_note (const SafeguardContext *context, const Note *note)
     }
 }
 
-/* Whether two stored readings or suggestions are the same, apart from the words that they quote. */
-static gboolean
-means_the_same (const SafeguardNode *one, const SafeguardNode *other)
-{
-  if (one == NULL || other == NULL || one->kind == SAFEGUARD_NODE_SCALAR
-      || one->kind != other->kind)
-    return safeguard_node_equal (one, other);
-
-  const SafeguardNode *a = one->first, *b = other->first;
-
-  for (; a != NULL && b != NULL; a = a->next, b = b->next)
-    if (g_strcmp0 (a->key, b->key) != 0
-        || (g_strcmp0 (a->key, "words") != 0 && !means_the_same (a, b)))
-      return FALSE;
-
-  return a == b;
-}
-
-/* Whether two different words differ by two swapped letters, or by one letter inside the word. A
- * looser match could change who is meant: "mother" and "brother", "uncle" and "uncles", or "Tim"
- * and "Tom". */
-static gboolean
-is_typo (const char *one, const char *other)
-{
-  static constexpr gsize MIN_LENGTH_FOR_WRONG_LETTER = 5;
-  const char *longer = strlen (one) < strlen (other) ? other : one;
-  const char *shorter = longer == one ? other : one;
-  gsize n_same = 0;
-
-  while (shorter[n_same] != '\0' && shorter[n_same] == longer[n_same])
-    n_same++;
-
-  const char *a = shorter + n_same, *b = longer + n_same;
-
-  if (n_same == 0 || !g_ascii_isalpha (a[0]) || !g_ascii_isalpha (b[0]) || b[1] == '\0')
-    return FALSE;
-
-  return g_str_equal (a, b + 1) || (a[0] == b[1] && a[1] == b[0] && g_str_equal (a + 2, b + 2))
-         || (strlen (shorter) >= MIN_LENGTH_FOR_WRONG_LETTER && g_str_equal (a + 1, b + 1));
-}
-
-/* Whether two texts differ only in their spelling, and in words that add no fact. The reader can
- * miss what any other word adds, such as another abuser. */
-static gboolean
-is_small_edit (const char *one, const char *other)
-{
-  static const char *const fillers[] = {"the", "very", NULL};
-
-  if (one == NULL || other == NULL)
-    return FALSE;
-
-  g_auto (GStrv) old = g_str_tokenize_and_fold (one, NULL, NULL);
-  g_auto (GStrv) new = g_str_tokenize_and_fold (other, NULL, NULL);
-
-  for (char **a = old, **b = new; *a != NULL || *b != NULL;)
-    if (*a != NULL && *b != NULL && (g_str_equal (*a, *b) || is_typo (*a, *b)))
-      {
-        a++;
-        b++;
-      }
-    else if (*a != NULL && g_strv_contains (fillers, *a))
-      a++;
-    else if (*b != NULL && g_strv_contains (fillers, *b))
-      b++;
-    else
-      return FALSE;
-
-  return TRUE;
-}
-
 /* The checksums of each earlier text that is nearly its note's, and was read in the same way. Each
  * has a space and the note's id after it. (transfer full) */
 static GHashTable *
@@ -227,15 +156,8 @@ list_rewordings (SafeguardHistory *history)
       const char *id = safeguard_event_get_id (old);
       SafeguardEvent *now
           = safeguard_event_is_note (old) ? safeguard_history_find (history, id) : NULL;
-      const SafeguardNode *reading
-          = now != NULL ? safeguard_event_peek_field (now, "reading") : NULL;
 
-      if (reading == NULL || now == old || safeguard_node_get (reading, "not-read") != NULL
-          || !means_the_same (safeguard_event_peek_field (old, "reading"), reading)
-          || !means_the_same (safeguard_event_peek_field (old, "suggested"),
-                              safeguard_event_peek_field (now, "suggested"))
-          || !is_small_edit (safeguard_event_peek_particular (old, "text"),
-                             safeguard_event_peek_particular (now, "text")))
+      if (now == NULL || now == old || !safeguard_note_only_fixes_typos (old, now))
         continue;
 
       g_autofree char *checksum = safeguard_note_get_checksum (old);
@@ -246,8 +168,9 @@ list_rewordings (SafeguardHistory *history)
   return texts;
 }
 
-/* Correcting a typo keeps a confirmation. It never keeps a rejection, because the new words may be
- * a further report of that fact. A review with no checksum is about the note as it is now. */
+/* Correcting a typo keeps a review that confirmed something. A note that was only rejected is
+ * checked again, because nobody is acting on it. A review with no checksum is about the note as it
+ * is now. */
 static void
 keep_confirmations (const Note *note, GHashTable *rewordings)
 {
@@ -260,11 +183,11 @@ keep_confirmations (const Note *note, GHashTable *rewordings)
       if (g_str_equal (checksum, note->checksum) || !g_hash_table_contains (rewordings, text))
         continue;
 
-      gboolean has_rejection = FALSE;
+      gboolean has_confirmation = FALSE;
 
       SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (review, NULL))
-        has_rejection |= safeguard_note_review_says (value, SAFEGUARD_REVIEW_REJECTED);
-      if (!has_rejection && !safeguard_note_review_is_empty (review))
+        has_confirmation |= safeguard_note_review_says (value, SAFEGUARD_REVIEW_CONFIRMED);
+      if (has_confirmation)
         set_aside (note, review, SAFEGUARD_FIELD_NOTE_CHECKSUM);
     }
 }

@@ -2,7 +2,9 @@
 /* Works out the order in which a record's events, and each of their fields, were entered. */
 #include "safeguard-entry-order-private.h"
 
+#include "safeguard-note-typos-private.h"
 #include "safeguard-result-private.h"
+#include "safeguard-stored-note-private.h"
 
 struct _SafeguardEntryOrder
 {
@@ -64,7 +66,9 @@ has_same_value (SafeguardEvent *one, SafeguardEvent *other, const char *field)
 
   return g_strcmp0 (safeguard_event_peek_particular (one, field),
                     safeguard_event_peek_particular (other, field))
-         == 0;
+             == 0
+         || (g_strcmp0 (field, SAFEGUARD_FIELD_NOTE_TEXT) == 0
+             && safeguard_note_only_fixes_typos (other, one));
 }
 
 SafeguardEntry

@@ -7,6 +7,8 @@
 #include "safeguard-clock-findings-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-result-private.h"
+#include "safeguard-concern-note-dates-private.h"
+#include "safeguard-finding-message-private.h"
 
 /* For each event, the earliest date of that event and those entered after it. (transfer full) */
 static SafeguardDayNumber *
@@ -80,4 +82,12 @@ safeguard_concern_add_date_findings (const SafeguardContext *context,
   for (guint i = 0; i < due->len; i++)
     if (safeguard_clock_find_early (due->pdata[i], &start) == NULL)
       check_clock (result, events, earliest, due->pdata[i], out);
+
+  char *note_date = safeguard_concern_explain_note_date (safeguard_concern_peek_file (result));
+
+  if (note_date != NULL)
+    g_ptr_array_add (
+        out,
+        safeguard_finding_take_message (
+            safeguard_finding_new ("event-before-start", NULL, NULL, (char *)NULL), note_date));
 }

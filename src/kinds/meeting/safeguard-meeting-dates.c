@@ -142,23 +142,6 @@ find_moment (const Dating *self, SafeguardEvent *event, SafeguardDayNumber day)
   return *at;
 }
 
-/* Its parts were checked when it was stored, so this cannot fail. (transfer full) */
-static SafeguardEvent *
-copy_at (SafeguardEvent *event, SafeguardMoment at)
-{
-  static const char *const nothing[] = {NULL};
-  g_autoptr (SafeguardDocument) payload = safeguard_document_copy_except (
-      "payload", safeguard_event_peek_payload (event, NULL), nothing);
-  SafeguardEventParts parts = {.type = safeguard_event_get_event_type (event),
-                               .when = at,
-                               .id = safeguard_event_get_id (event),
-                               .recorded = safeguard_event_get_recorded (event),
-                               .by = safeguard_event_get_by (event),
-                               .read = payload};
-
-  return safeguard_event_make (&parts, NULL);
-}
-
 void
 safeguard_meeting_settle_dates (SafeguardHistory *history)
 {
@@ -179,6 +162,6 @@ safeguard_meeting_settle_dates (SafeguardHistory *history)
       SafeguardMoment at = find_moment (&dating, events->pdata[i], day);
 
       if (!is_same_moment (&at, safeguard_event_peek_moment (events->pdata[i])))
-        safeguard_history_replace (history, i, copy_at (events->pdata[i], at));
+        safeguard_history_replace (history, i, safeguard_event_copy_at (events->pdata[i], at));
     }
 }
