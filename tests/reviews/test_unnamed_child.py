@@ -41,6 +41,16 @@ class UnnamedChild(unittest.TestCase):
         incident.correct('d0', 'The same child', child='A')
         self.assertEqual((list_sexes(incident), questions(incident)), ([['Male']], []))
 
+    def test_ruling_out_the_first_child_leaves_a_later_ones_work(self):
+        for is_first in True, False:
+            incident = describe()
+            incident.add('notification-sent')
+            entries = [{'child_seriously_harmed': False}, {'child': 'B', 'child_seriously_harmed': True}]
+            for facts in entries if is_first else reversed(entries):
+                incident.add('facts', facts)
+            self.assertLessEqual({'further-child/B', 'immediate-action-done/strategy-discussion'},
+                                 {item.id for item in incident.evaluate().checklist if item.state == 'due'})
+
     def test_a_tick_keeps_them_apart(self):
         incident = describe(BOY, {**GIRL, 'child': 'B'})
         self.assertIn(b'Check whether they are about', incident.document('notification', 'html'))
