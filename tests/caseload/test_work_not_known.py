@@ -34,11 +34,25 @@ class HeadlineTest(unittest.TestCase):
             self.assertNotIn('0 overdue', words)
 
     def test_what_is_known_is_still_said(self):
-        for rows, words, expected in ((OPEN, ('--year', '2026-01-31'), '2 overdue'), (DONE, (), '0 overdue'),
-                                      (OPEN, ('--year', '2025-10-31'), '0 overdue')):
+        unknown, said = self.answer(OPEN, '--year', '2026-01-31')
+        self.assertIsNone(unknown)
+        self.assertIn('2 overdue', said)
+
+    def test_whole_subjects_are_missing(self):
+        for rows, words in (DONE, ()), (OPEN, ('--year', '2025-10-31')):
             unknown, said = self.answer(rows, *words)
             self.assertIsNone(unknown)
-            self.assertIn(expected, said)
+            self.assertRegex(said, 'not known.*3 kinds of work.*looked-after children')
+            self.assertNotIn('0 overdue', said)
+
+    def test_stored_records_cover_every_subject(self):
+        path = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())) / 'case.json'
+        for words in (('new', 'concern', path, '--area', 'leeds'),
+                      ('add', path, 'referral-received', 'at=2025-10-31')):
+            subprocess.run([os.environ['SAFEGUARD'], *words], capture_output=True, check=True)
+        done = subprocess.run([os.environ['SAFEGUARD'], 'caseload', path, '--json', '--year', '2025-10-31'],
+                              capture_output=True, check=False, encoding='utf-8')
+        self.assertIn('0 overdue', json.loads(done.stdout)['summary']['short'])
 
 
 if __name__ == '__main__':

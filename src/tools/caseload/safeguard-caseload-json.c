@@ -174,6 +174,7 @@ static void
 write_unknown (const SafeguardCaseload *self, SafeguardJson *builder)
 {
   g_autoptr (GPtrArray) unknown = safeguard_caseload_list_unknown (self);
+  g_autoptr (GPtrArray) unchecked = safeguard_caseload_list_unchecked (self);
   const SafeguardCaseConcerns *concerns = self->rows->concerns;
 
   if (concerns != NULL && concerns->omissions.n_unreadable > 0)
@@ -181,6 +182,8 @@ write_unknown (const SafeguardCaseload *self, SafeguardJson *builder)
   if (concerns != NULL && concerns->omissions.n_without_overlays > 0)
     g_ptr_array_add (unknown, g_strdup ("work under local rules that are not loaded"));
   safeguard_json_add_strings (builder, "unknown", unknown);
+  if (unchecked->len > 0)
+    safeguard_json_add_strings (builder, "work_not_checked", unchecked);
   if (safeguard_caseload_count_unknown_work (self) == 0)
     return;
   safeguard_json_set_name (builder, "work_not_known");

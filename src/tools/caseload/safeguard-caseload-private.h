@@ -106,6 +106,8 @@ gboolean safeguard_caseload_needs_export_date (const SafeguardCaseload *self);
 char *safeguard_caseload_describe_missing_work (const SafeguardCaseload *self);
 /* Describes the work that was not checked because the files do not cover it. (transfer full) */
 GPtrArray *safeguard_caseload_list_unknown (const SafeguardCaseload *self);
+/* The kinds of work that no file could show to be overdue. (transfer container) */
+GPtrArray *safeguard_caseload_list_unchecked (const SafeguardCaseload *self);
 /* The part of that list that has no numbers of children, and can be published. (transfer full) */
 GPtrArray *safeguard_caseload_list_uncovered (const SafeguardCaseload *self);
 

@@ -10,6 +10,7 @@
 #include "safeguard-caseload-scopes-private.h"
 #include "safeguard-caseload-workbook-private.h"
 #include "safeguard-headline-private.h"
+#include "safeguard-join-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-summary-private.h"
 #include "safeguard-summary-caveats-private.h"
@@ -231,6 +232,24 @@ safeguard_caseload_make_notes_table (SafeguardCaseload *self,
 
 /* --- the summary */
 
+GPtrArray *
+safeguard_caseload_list_unchecked (const SafeguardCaseload *self)
+{
+  static const char *const kinds[] = {
+      [SAFEGUARD_CASE_KNOWS_COMPLETIONS] = "completed assessments",
+      [SAFEGUARD_CASE_KNOWS_CONFERENCES] = "initial child protection conferences",
+      [SAFEGUARD_CASE_KNOWS_PLAN_REVIEWS] = "reviews of child protection plans",
+      [SAFEGUARD_CASE_KNOWS_CARE_REVIEWS] = "reviews of looked-after children",
+  };
+  GPtrArray *names = g_ptr_array_new ();
+
+  for (SafeguardCaseKnows what = 0; what < G_N_ELEMENTS (kinds); what++)
+    if (kinds[what] != NULL && !safeguard_case_rows_has_fields_for (self->rows, what))
+      g_ptr_array_add (names, (gpointer)kinds[what]);
+
+  return names;
+}
+
 /* This replaces a headline that would count no overdue duties. */
 static void
 summarise_unknown_work (SafeguardSummaryParts *parts,
@@ -254,11 +273,37 @@ summarise_unknown_work (SafeguardSummaryParts *parts,
   safeguard_summary_add_step (parts, remedy, "Children's social care", NULL, 0);
 }
 
+/* The same, if the files lack the @kinds of work altogether. */
+static void
+summarise_unchecked_work (SafeguardSummaryParts *parts,
+                          const GPtrArray *kinds,
+                          const char *day,
+                          guint due_soon,
+                          const char *soon)
+{
+  g_autofree char *count = safeguard_headline_count (kinds->len, "kind", "kinds");
+  g_autofree char *names = safeguard_join (kinds, " and ");
+  g_autofree char *remedy = g_strdup_printf ("Add the data on %s", names);
+  g_autofree char *due = due_soon > 0
+                             ? g_strdup_printf (". %u %s due by %s", due_soon,
+                                                due_soon == 1 ? "duty is" : "duties are", soon)
+                             : NULL;
+
+  parts->headline = g_strdup_printf ("As at %s, it is not known whether any duty is overdue, "
+                                     "because the files leave out %s of work%s. %s",
+                                     day, count, due != NULL ? due : "", remedy);
+  parts->brief = g_strdup_printf ("%s of work not checked, %u due soon", count, due_soon);
+  safeguard_summary_add_step (parts, remedy, "Children's social care", NULL, 0);
+  g_ptr_array_insert (parts->notices, 0,
+                      g_strdup ("The work that could be checked has no overdue duty."));
+}
+
 static void
 summarise_duties (SafeguardSummaryParts *parts, const SafeguardCaseload *self)
 {
   SafeguardDutyCounts counts[SAFEGUARD_CASE_DUTY_N];
   guint overdue = 0, due_soon = 0;
+  g_autoptr (GPtrArray) unchecked = safeguard_caseload_list_unchecked (self);
   g_autofree char *day = safeguard_day_number_to_text (self->year.to);
   g_autofree char *soon
       = safeguard_day_number_to_text (safeguard_caseload_count_duties (self, counts));
@@ -281,6 +326,8 @@ summarise_duties (SafeguardSummaryParts *parts, const SafeguardCaseload *self)
     }
   if (overdue == 0 && safeguard_caseload_count_unknown_work (self) > 0)
     summarise_unknown_work (parts, self, due_soon, soon);
+  else if (overdue == 0 && unchecked->len > 0)
+    summarise_unchecked_work (parts, unchecked, day, due_soon, soon);
   else
     {
       parts->headline
