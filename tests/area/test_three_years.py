@@ -220,6 +220,7 @@ class Warnings(unittest.TestCase):
             year = AREA.year([*calm, record])
             danger, = year.answer['overview']['dangers']
             self.assertEqual(year.answer['summary']['headline'], f'A child may be in danger. {headline}', kind)
+            self.assertEqual((year.answer['summary']['danger'], year.answer['summary']['urgency']), (True, 'now'), kind)
             self.assertIn(danger, read_agenda(year).split('Welcome')[0], kind)
 
     def test_an_immediate_action_needs_attention_until_it_is_done(self):

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """A figure is withheld if any row that could count in it is in question or was left out, and not otherwise."""
+import re
 import unittest
 
 from test_board_paper import INCIDENTS, Office, rows, statuses
@@ -93,6 +94,34 @@ class WithheldTest(Report):
             self.assertEqual(statuses(self.paper(), 'contributions'), ['not-known'])
             self.replace('ledger.csv', date, '03/06/2025')
 
+    def test_an_incident_with_only_a_reference(self):
+        done = ('Ref,Date of incident,Date known,Date notified,Rapid review sent\n'
+                'I1,01/10/2025,02/10/2025,03/10/2025,15/10/2025\n')
+        for more, status in ('', 'clear'), ('I2,,,,\n', 'not-known'), ('I2,,,,\nI3,,,,\nI4,,,,\n', 'clear'):
+            self.write('incidents.csv', done + more)
+            self.assertEqual(statuses(self.paper(), 'incidents'), [status])
+            self.assertEqual(self.answer(*YEAR)['questions'], [])
+
+    def test_a_misspelt_payer(self):
+        self.write('agencies.csv', 'Agency,Statutory,Agreed contribution\n'
+                   'Council,Yes,118500\nHealth,Yes,61250\nPolice,Yes,24800\n')
+        self.assertEqual(statuses(self.paper(), 'contributions'), ['clear'])
+        self.replace('ledger.csv', ',Police,', ',Pollcie,')
+        self.assertEqual(set(statuses(self.paper(), 'contributions')), {'not-known'})
+        self.assertIn('Police may not have paid £24,800', self.page())
+
+    def test_a_saved_answer_names_its_word_and_row(self):
+        self.replace('attendance.csv', 'Police,Yes', 'Police,??')
+        self.replace('actions.csv', 'In progress', 'With legal')
+        lines = [question['lines'][-1] for question in self.answer(*YEAR)['questions']]
+        self.assertRegex('\n'.join(lines), r"row \d+ of actions\.csv, [^(]*'with legal'")
+        for line in lines:
+            self.assertNotRegex(line.partition('(code ')[0], '[0-9a-f]{10}')
+        # Version 1.15 saved only the code.
+        for saved in lines, [re.sub(r' .*\(code (.*)\)', r' \1', line) for line in lines]:
+            self.write('safeguard-year.txt', '\n'.join(saved))
+            self.assertEqual(self.answer(*YEAR)['questions'], [])
+
     def test_an_indicator_with_no_name(self):
         self.replace('figures.csv', 'F3,Children reported missing', ',')
         self.assertEqual(statuses(self.paper(), 'returns'), ['not-known'])
@@ -128,9 +157,9 @@ class WithheldTest(Report):
 
     def test_a_distant_date_can_be_confirmed(self):
         for name, line, figure, expected in (
-                ('actions.csv', 'A7,Ten year strategy,Executive,Council,09/10/2025,01/04/2035,,In progress',
+                ('actions.csv', 'A7,Ten year strategy,Executive,Council,09/10/2025,01/04/2052,,In progress',
                  ('actions_by_source', 'late_at_the_end'), 4),
-                ('ledger.csv', '01/05/2018,Town Hall Rooms,Training,,10.00', ('spending', 'spent'), 16306681)):
+                ('ledger.csv', '28/03/2016,Town Hall Rooms,Training,,10.00', ('spending', 'spent'), 16306681)):
             with self.subTest(name=name):
                 self.setUp()
                 self.add(name, line)
@@ -147,6 +176,15 @@ class StillPublishedTest(Report):
         self.assertEqual([rows(answer, table)['Total'][column] for table, column in (
             ('attendance', 'present'), ('training', 'came'), ('spending', 'spent'),
             ('actions_by_source', 'late_at_the_end'))], [12, 31, 16306681, 4])
+
+    def test_a_sound_sheet_gets_no_question(self):
+        self.add('actions.csv', 'A7,Ten year strategy,Executive,Council,09/10/2025,01/04/2035,,In progress')
+        self.add('ledger.csv', '01/05/2018,Town Hall Rooms,Training,,10.00\n01/09/2015,Town Hall Rooms,Training,,9.00')
+        self.add('training.csv', 'C5,Neglect e-learning,,Held,,,140,')
+        self.add('figures.csv', 'F9,Average caseload,Council,Index,Lower,17.5,18,18.2,17,16.9')
+        self.assertEqual(self.answer(*YEAR)['questions'], [])
+        self.assertEqual([self.total('spending', 'spent'), self.total('training', 'came'),
+                          self.total('actions_by_source', 'late_at_the_end')], [16306681, 31, 4])
 
     def test_an_error_in_another_year(self):
         self.add('training.csv', 'C0,Neglect,05/11/2024,Held,25,24,2O,3')

@@ -20,6 +20,9 @@ typedef struct
   const SafeguardOfficeChoice *choices; /* ends with one that has no value */
   SafeguardDayNumber only_after;        /* as in SafeguardYearQuestion */
   gboolean is_about_rows;               /* only those given to safeguard_office_doubt_row() */
+  /* What the saved answer says after its row, or NULL. */
+  const char *about;
+  gboolean has_plain_subject; /* it has no code, so it describes itself */
 } SafeguardOfficeDoubt;
 
 #define SAFEGUARD_UNANSWERED (-1)
@@ -36,6 +39,19 @@ guint64 safeguard_office_hash_row (const SafeguardOfficeLine *line);
 const char *safeguard_office_name_hash (SafeguardOffice *self, guint64 hash);
 /* "@topic CODE", for a question about one row. */
 const char *safeguard_office_name_row (const SafeguardOfficeLine *line, const char *topic);
+/* "row 5 of actions.csv, @about (code @code)". The words are for people, and only the code
+ * identifies the answer, so it outlasts sorting and renaming. @about may be NULL. */
+const char *safeguard_office_describe_subject (SafeguardOffice *self,
+                                               SafeguardCellPlace at,
+                                               const char *about,
+                                               const char *code);
+/* Where the code starts in such a subject, or in a line that has one. Otherwise NULL. */
+const char *safeguard_office_find_code (const char *text);
+/* "@what (A3)" if the row has a reference, otherwise @what. */
+const char *safeguard_office_add_ref (const SafeguardOfficeLine *line, const char *what);
+/* Whether @text is a few words, and has no capital after the first letter that could start a name.
+ */
+gboolean safeguard_office_is_short_phrase (const char *text);
 
 /* safeguard-office-row-pairs.c */
 

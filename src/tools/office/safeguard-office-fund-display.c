@@ -189,9 +189,12 @@ safeguard_office_check_points (SafeguardOffice *self,
     return;
 
   SafeguardOfficeDoubt doubt
-      = {"fund", safeguard_office_place_in (&line, column),
+      = {"fund",
+         safeguard_office_place_in (&line, column),
          safeguard_office_print (self, "points in %s", safeguard_office_digest_table (self, table)),
-         "This amount has three digits after a point. What does the point mean?", choices};
+         "This amount has three digits after a point. What does the point mean?",
+         choices,
+         .about = "the point in amounts like it"};
 
   if (safeguard_office_decide (self, &doubt) != 0)
     return;
@@ -227,7 +230,7 @@ remove_hidden_rows (SafeguardOffice *self, SafeguardOfficeTable *table, guint n_
   g_array_set_size (table->rows, n_kept);
   safeguard_office_omit_briefly (
       self, safeguard_office_table_place (table, NULL), rows,
-      safeguard_office_print (self, "%s %s left out, as " SAFEGUARD_YEAR_MAPPING " says", rows,
+      safeguard_office_print (self, "%s %s left out, as your saved answers say", rows,
                               n_with_money > 1 ? "are" : "is"));
 }
 

@@ -8,6 +8,10 @@
 
 /* A longer gap separates a date from the main body of dates. */
 constexpr int MAX_GAP_IN_YEARS = 5;
+/* A strategy can be due this long after the other dates. */
+constexpr int MAX_YEARS_TO_DUE_DATE = 15;
+/* Rows that are this close are in the same run of dates. */
+constexpr int MAX_DAYS_BETWEEN_ROWS = 92;
 /* Fewer dates than this could all be mistyped. */
 constexpr guint MIN_DATES_IN_BODY = 3;
 
@@ -76,6 +80,7 @@ ask_about_row (SafeguardOffice *self, SafeguardOfficeDoubt doubt, const char *to
   doubt.subject
       = safeguard_office_print (self, "%s %s", topic, safeguard_office_name_hash (self, hash));
   doubt.is_about_rows = TRUE;
+  doubt.about = safeguard_office_print (self, "the %s", topic);
   if (safeguard_office_decide (self, &doubt) != SAFEGUARD_UNANSWERED)
     return FALSE;
   g_array_append_vals (self->records->doubted_rows, &(SafeguardYearDoubtedRow){doubt.at}, 1);
@@ -139,6 +144,69 @@ find_main_years (const SafeguardYearRecords *records, const SafeguardRowDates *d
   return (Years){find_edge (counts, MIN (usual, busiest), -1), find_edge (counts, usual, 1)};
 }
 
+/* Whether one wrong digit, or two swapped ones, can turn one year into the other. */
+static gboolean
+is_typo_of (int typed, int meant)
+{
+  guint n_wrong = 0;
+
+  for (int unit = 1; unit <= 1000; unit *= 10)
+    n_wrong += typed / unit % 10 != meant / unit % 10;
+
+  return n_wrong == 1 || typed == meant / 100 * 100 + meant % 10 * 10 + meant / 10 % 10;
+}
+
+/* The date of the record at @i if it is in the main @years, and in the same sheet as @place.
+ * Otherwise 0. */
+static SafeguardDayNumber
+get_usual_date (const SafeguardYearRecords *records,
+                const SafeguardRowDates *dates,
+                gsize offset,
+                guint i,
+                const SafeguardCellPlace *place,
+                Years years)
+{
+  const SafeguardCellPlace *record = i < safeguard_row_dates_get_list (dates, records)->len
+                                         ? safeguard_row_dates_get_record (dates, records, i)
+                                         : NULL;
+
+  if (record == NULL || g_strcmp0 (record->file, place->file) != 0
+      || g_strcmp0 (record->sheet, place->sheet) != 0 || get_year (record, offset) < years.first)
+    return 0;
+
+  return G_STRUCT_MEMBER (SafeguardDayNumber, record, offset);
+}
+
+/* A log may keep an old row. That row is in doubt only if a typo would explain its year, and it is
+ * between recent rows or would then follow on from one. */
+static gboolean
+may_be_recent (const SafeguardYearRecords *records,
+               const SafeguardRowDates *dates,
+               gsize offset,
+               guint i,
+               Years years)
+{
+  const SafeguardCellPlace *record = safeguard_row_dates_get_record (dates, records, i);
+  int day = (int)G_STRUCT_MEMBER (SafeguardDayNumber, record, offset);
+  int before = (int)get_usual_date (records, dates, offset, i - 1, record, years);
+  int after = (int)get_usual_date (records, dates, offset, i + 1, record, years);
+  GDate date;
+
+  g_date_clear (&date, 1);
+  g_date_set_julian (&date, (guint32)day);
+  for (int typed = g_date_get_year (&date), year = years.first; year <= years.last + 1; year++)
+    {
+      int meant = day + (year - typed) * 1461 / 4;
+
+      if (is_typo_of (typed, year)
+          && ((before != 0 && after != 0)
+              || ABS (meant - MAX (before, after)) <= MAX_DAYS_BETWEEN_ROWS))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 /* Finance's totals can show that no payment is missing from @years. */
 static void
 let_totals_answer (SafeguardYearQuestion *question, Years years)
@@ -160,12 +228,15 @@ ask_about_strays (SafeguardOffice *self,
   const SafeguardYearRecords *records = self->records;
   GArray *questions = records->questions;
   Years years = find_main_years (records, dates, offset);
+  int last = years.last + (g_str_equal (field, "due") ? MAX_YEARS_TO_DUE_DATE : 0);
 
   for (guint i = 0; i < safeguard_row_dates_get_list (dates, records)->len; i++)
     {
       const SafeguardCellPlace *record = safeguard_row_dates_get_record (dates, records, i);
       int year = get_year (record, offset);
-      gboolean is_stray = year > years.last || (year != 0 && year < years.first && !may_be_old);
+      gboolean is_stray = year > last
+                          || (year != 0 && year < years.first && !may_be_old
+                              && may_be_recent (records, dates, offset, i, years));
       const SafeguardYearColumn *column
           = is_stray ? safeguard_year_records_find_column (records, record, field) : NULL;
 
@@ -197,8 +268,10 @@ ask_about_undated_courses (SafeguardOffice *self)
 {
   SAFEGUARD_ARRAY_FOREACH (SafeguardYearCourse, course, self->records->courses)
     {
-      gboolean is_missed = course->day == 0 && safeguard_year_course_went_ahead (course)
-                           && (course->came > 0 || course->is_said_held);
+      gboolean is_missed
+          = course->day == 0 && safeguard_year_course_went_ahead (course)
+            && (course->came > 0 || course->is_said_held)
+            && !(course->title != NULL && safeguard_office_mentions ("self-paced", course->title));
       const SafeguardYearColumn *column
           = is_missed ? safeguard_year_records_find_column (self->records, &course->at, "day")
                       : NULL;
@@ -233,6 +306,7 @@ safeguard_office_check_incident_date (const SafeguardOfficeLine *line,
   SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
     has_data |= column->field != NULL && !safeguard_office_column_is (column, "ref")
                 && *safeguard_office_cell (line->row, column->index) != '\0';
+  line->office->records->has_bare_incident |= !has_data;
   if (has_data)
     ask_about_row (line->office,
                    (SafeguardOfficeDoubt){"incidents", incident->at,

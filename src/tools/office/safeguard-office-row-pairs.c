@@ -190,16 +190,19 @@ safeguard_office_choose_row (const SafeguardRowPair *pair)
       = {"combined", pair->can_combine ? "one item, with details from each row" : NULL},
       {NULL},
   };
-  SafeguardOfficeDoubt doubt = {
-      pair->line->table->kind->name,
-      safeguard_office_place (pair->line, NULL),
-      safeguard_office_print (self, "%s and %s", is_first ? own : other, is_first ? other : own),
-      safeguard_office_print (self, "This row looks like %s, but they differ in %s. Which counts?",
-                              where, pair->difference),
-      choices,
-      .only_after = pair->day,
-      .is_about_rows = !safeguard_office_table_is (pair->line->table, "training")
-                       && !safeguard_office_table_is (pair->line->table, "meetings")};
+  SafeguardOfficeDoubt doubt
+      = {pair->line->table->kind->name,
+         safeguard_office_place (pair->line, NULL),
+         safeguard_office_print (self, "%s and %s", is_first ? own : other, is_first ? other : own),
+         safeguard_office_print (self, "%s looks like %s, but they differ in %s. Which counts?",
+                                 safeguard_office_add_ref (pair->line, "This row"), where,
+                                 pair->difference),
+         choices,
+         .only_after = pair->day,
+         .about = safeguard_office_print (self, "which looks like %s, where '%s' means this row",
+                                          where, is_first ? "first" : "second"),
+         .is_about_rows = !safeguard_office_table_is (pair->line->table, "training")
+                          && !safeguard_office_table_is (pair->line->table, "meetings")};
 
   return (SafeguardPairAnswer)safeguard_office_decide (self, &doubt);
 }

@@ -194,12 +194,14 @@ are_sessions (const SafeguardOfficeLine *line)
   if (*known == NULL)
     {
       SafeguardOfficeDoubt doubt
-          = {"bookings", safeguard_office_place (line, NULL),
+          = {"bookings",
+             safeguard_office_place (line, NULL),
              safeguard_office_print (self, "times in %s",
                                      safeguard_office_digest_table (self, line->table)),
              "Learners on one course and date have different times or places. Are these separate "
              "sessions?",
-             choices};
+             choices,
+             .about = "and other bookings with different times or places"};
 
       *known = &choices[safeguard_office_decide (self, &doubt) == 0 ? 0 : 1];
     }

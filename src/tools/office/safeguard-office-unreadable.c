@@ -3,6 +3,7 @@
  *
  * An amount that cannot be read is unknown, so a total without it is only provisional. */
 #include "safeguard-office-unreadable-private.h"
+#include "safeguard-office-doubts-private.h"
 
 #include <string.h>
 
@@ -145,7 +146,13 @@ safeguard_office_ask_unreadable (SafeguardOffice *self,
                           ? "the amount"
                           : safeguard_office_print (self, "%u amounts, starting", cells->len);
 
-  safeguard_office_add_answer (self, answers, "no money is missing", "money %s = nothing", name);
+  safeguard_office_add_answer (
+      self, answers, "no money is missing", "money in %s = nothing",
+      safeguard_office_describe_subject (
+          self,
+          safeguard_office_place_in (&(SafeguardOfficeLine){self, table, first->row},
+                                     first->column),
+          "and any other amount that cannot be read", name));
 
   SafeguardYearQuestion *question = safeguard_office_ask_about_money (
       self,

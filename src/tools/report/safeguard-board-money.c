@@ -2,10 +2,14 @@
 /* A board paper's money: the previous period, this one and the year so far, against the budget. */
 #include "safeguard-board-private.h"
 
+#include <stdckdint.h>
+
 #include "safeguard-fund-ruling-private.h"
 #include "safeguard-ledger-private.h"
+#include "safeguard-nearest-private.h"
 #include "safeguard-office-stored-private.h"
 #include "safeguard-office-words-private.h"
+#include "safeguard-organisation-private.h"
 #include "safeguard-outlook-private.h"
 #include "safeguard-report-rows-private.h"
 
@@ -256,6 +260,43 @@ put_unpaid (
   safeguard_listing_put_pence (listing, is_known, MAX (pence, 0));
 }
 
+static gboolean
+may_be_from (const SafeguardYearRecords *records,
+             const SafeguardYearEntry *entry,
+             const char *partner)
+{
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearAgency, agency, records->agencies)
+    if (g_strcmp0 (agency->name, entry->party) == 0)
+      return FALSE;
+  if (entry->party == NULL)
+    return entry->kind == SAFEGUARD_ENTRY_CONTRIBUTION;
+
+  g_autofree char *typed = g_utf8_strdown (entry->party, -1);
+  g_autofree char *meant = g_utf8_strdown (partner, -1);
+  g_autoptr (SafeguardOrganisation) payer = safeguard_organisation_resolve (NULL, entry->party);
+
+  return safeguard_nearly_spelt (typed, meant)
+         || (entry->kind == SAFEGUARD_ENTRY_CONTRIBUTION && payer->kind == NULL);
+}
+
+gint64
+safeguard_board_sum_unplaced (const SafeguardReportMaking *self, const SafeguardYearSum *partner)
+{
+  gint64 total = 0;
+
+  if (partner->agency == NULL || !partner->agency->has_agreed || partner->unpaid <= 0)
+    return 0;
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearEntry, entry, self->records->entries)
+    if ((entry->kind == SAFEGUARD_ENTRY_CONTRIBUTION || entry->kind == SAFEGUARD_ENTRY_OTHER_INCOME)
+        && entry->pence > 0 && entry->day <= self->asked.on
+        && safeguard_year_entry_get_year (self->records, entry) == self->report->year
+        && may_be_from (self->records, entry, partner->name)
+        && ckd_add (&total, total, entry->pence))
+      return G_MAXINT64;
+
+  return total;
+}
+
 /* Whether the doubts about the fund are all about spending, or about rows that were read. */
 static gboolean
 has_all_income (const SafeguardYearlyReport *report)
@@ -310,7 +351,8 @@ list_certainly_unpaid (const SafeguardReportMaking *self, SafeguardListing *list
     return;
   SAFEGUARD_ARRAY_FOREACH (SafeguardYearSum, sum, fund->contributions)
     if (sum->agency != NULL && sum->agency->has_agreed && sum->unpaid > 0
-        && !has_doubted_payment (full.records, sum->name))
+        && !has_doubted_payment (full.records, sum->name)
+        && safeguard_board_sum_unplaced (&full, sum) == 0)
       put_unpaid (listing, sum->name, (gint)self->report->year, TRUE, sum->unpaid);
 }
 
@@ -334,7 +376,9 @@ list_unpaid (const SafeguardReportMaking *self, const Span *so_far)
     SAFEGUARD_ARRAY_FOREACH (SafeguardYearSum, sum, so_far->fund->contributions)
       if (sum->agency != NULL && sum->agency->has_agreed)
         put_unpaid (listing, sum->name, (gint)self->report->year,
-                    has_payments || sum->agency->has_pledge, sum->unpaid);
+                    (has_payments || sum->agency->has_pledge)
+                        && safeguard_board_sum_unplaced (self, sum) == 0,
+                    sum->unpaid);
   SAFEGUARD_ARRAY_FOREACH (SafeguardYearStored, stored, self->records->counted)
     {
       const SafeguardFundRuling *fund

@@ -135,8 +135,10 @@ note_unasked (SafeguardYearlyReport *self, const SafeguardYearRecords *records)
 
       g_autofree char *place = safeguard_cell_place_to_text (&column->at);
       const char *note = safeguard_report_print (
-          self, "The column at %s is not used. If it is %s, add this line to %s: %s", place,
-          column->meaning, SAFEGUARD_YEAR_MAPPING, column->line);
+          self,
+          "The column at %s is not used. If it is %s, add this line to " SAFEGUARD_HINT (
+              "saved-answers", "your saved answers") ": %s",
+          place, column->meaning, column->line);
 
       g_ptr_array_add (self->notes, (char *)note);
       n++;

@@ -212,7 +212,7 @@ safeguard_report_list_wanted_totals (const SafeguardYearlyReport *self)
 {
   static const SafeguardListingColumn columns[] = {{"subject", "Total"},
                                                    {"asks", "Question"},
-                                                   {"line", "Line for " SAFEGUARD_YEAR_MAPPING},
+                                                   {"line", "Line for your saved answers"},
                                                    {"difference", "Difference"},
                                                    {"without_rows", "Line that answers yes"},
                                                    {NULL}};

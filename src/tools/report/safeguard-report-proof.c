@@ -285,7 +285,7 @@ safeguard_report_proof_list_withheld (const SafeguardReportProof *self)
   static const SafeguardListingColumn columns[] = {{"text", "Text"},
                                                    {"part", "Section"},
                                                    {"file", "File"},
-                                                   {"approve_with", "Line for safeguard-year.txt"},
+                                                   {"approve_with", "Line for your saved answers"},
                                                    {NULL}};
   SafeguardListing *listing
       = safeguard_listing_new ("withheld", "Labels that need approval", columns);

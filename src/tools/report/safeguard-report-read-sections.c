@@ -12,6 +12,7 @@
 #include "safeguard-office-words-private.h"
 #include "safeguard-organisation-private.h"
 #include "safeguard-report-labels-private.h"
+#include "safeguard-hint-private.h"
 #include "safeguard-report-outline-private.h"
 
 /* (transfer full) */
@@ -279,10 +280,11 @@ check_file (SafeguardYearlyReport *report,
     {
       g_autofree char *line = safeguard_label_to_approval (agency);
 
-      return safeguard_report_print (report,
-                                     "libsafeguard does not recognise the agency. To publish it, "
-                                     "add \"%s\" to " SAFEGUARD_YEAR_MAPPING,
-                                     line);
+      return safeguard_report_print (
+          report,
+          "libsafeguard does not recognise the agency. To publish it, "
+          "add \"%s\" to " SAFEGUARD_HINT ("saved-answers", "your saved answers"),
+          line);
     }
   /* Reviews.docx is more likely a register, with names in it, than words for the public. */
   if (section != NULL && !section->is_written && safeguard_office_is_document (name))

@@ -2,7 +2,9 @@
 /* The stored records whose results say that a child is, or may be, in danger or at risk. */
 #include "safeguard-year-area-records-private.h"
 
+#include "safeguard-list-private.h"
 #include "safeguard-plan-private.h"
+#include "safeguard-summary-answer-private.h"
 #include "safeguard-task-private.h"
 #include "safeguard-text-danger-private.h"
 
@@ -80,6 +82,21 @@ add_ids (const SafeguardYearRecords *records, const GArray *list, GPtrArray *ids
       if (warning != NONE && (counted == NULL || find_warning (counted->result) != warning))
         g_ptr_array_add (ids[warning], (char *)stored->result->context.id);
     }
+}
+
+SafeguardSummary *
+safeguard_year_summarise_danger (const GPtrArray *lines, gboolean is_provisional)
+{
+  SafeguardSummaryParts parts = safeguard_answer_summary_begin ();
+
+  safeguard_answer_summary_take_answer (&parts, NULL, TRUE);
+  g_free (parts.headline);
+  parts.headline = g_strdup (lines->pdata[0]);
+  parts.provisional = is_provisional;
+  for (guint i = 1; i < lines->len; i++)
+    g_ptr_array_add (parts.notices, g_strdup (lines->pdata[i]));
+
+  return safeguard_summary_new_take (&parts, safeguard_list_new_empty (SAFEGUARD_TYPE_QUESTION));
 }
 
 gboolean

@@ -42,7 +42,7 @@ safeguard_year_list_questions (const SafeguardYearRecords *records)
                                                    {"place", "Location"},
                                                    {"asks", "Question"},
                                                    {"choice", "Choice"},
-                                                   {"line", "Line for safeguard-year.txt"},
+                                                   {"line", "Line for your saved answers"},
                                                    {NULL}};
   SafeguardListing *listing = safeguard_listing_new ("questions", "Questions", columns);
 
