@@ -211,6 +211,12 @@ class MappingTest(TablesTest):
         self.load()
         self.assertEqual(self.list_work(), SAMPLE_WORK - {('001001', 'first-review-conference')})
 
+    def test_plan_without_a_start_is_queried(self):
+        self.add('cp_plans', '56,17,001007,,,N')
+        self.add('cp_plans', '57,17,001007,1900-01-01,,N')
+        self.assertLess({'ssd_cp_plans.csv, line 4', 'ssd_cp_plans.csv, line 5'},
+                        {query['place'] for query in self.load()['queries']})
+
     def test_unreadable_start_is_not_lost(self):
         self.load()
         self.set('cp_plans', '51', 'start_date', '17/17/2026')
