@@ -170,7 +170,7 @@ test('the role is sent, and the public are given the helpline', async () => {
     // The page also says who keeps the record, so only a social worker is asked to decide on the referral.
     const waits = step => reporter !== 'social-worker' && step.checklist_id === 'referral-decision';
     const expected = ruling.summary.steps.map(step => (waits(step) ? "For children's social care, once you tell them: " : '') + step.do);
-    assert.deepEqual(await page.locator('.sg-steps strong').allInnerTexts(), expected, reporter);
+    assert.deepEqual(await page.locator('.sg-steps > li > strong').allInnerTexts(), expected, reporter);
     assert.equal(await page.locator('.sg-steps').getByText('0808 800 5000').count() > 0, ['parent', 'public'].includes(reporter), reporter);
   }
 });

@@ -229,7 +229,7 @@ test('danger shows before the form is sent, and the date of awareness can wait',
     await choose(page, 'Is abuse or neglect', 'Yes');
     await choose(page, 'happen in this council', 'Yes');
   });
-  assert.match(await item(page, 'Notify the national panel'), suggestedFor('Tue 5 Jan 2027'));
+  assert.match(await item(page, 'Notify the national panel'), /by Tue 5 Jan 2027 if the council learned of it today/);
   await record(page, `Record: ${AWARE}`, async () => {
     assert.equal(await page.getByLabel('When?').inputValue(), '');
     await page.getByLabel('When?').fill('23/12/2026');

@@ -41,7 +41,7 @@ task('Monday’s unsaved referral is overdue on Wednesday', () => pages, async (
   await type(page, '#q-known', NOTE);
   await type(page, '#q-referred', 'today');
   await pass(page, 48);
-  await page.locator('#answer', {hasText: /was due/}).waitFor();
+  await page.locator('#answer', {hasText: /overdue/i}).waitFor();
   assert.equal(await page.innerText('#q-referred-note'), 'Monday 18 January 2027');
   assert.match(await page.innerText('#q-noted-note'), /Monday 18 January 2027 at 16:00/);
   await check('referral-left-open');

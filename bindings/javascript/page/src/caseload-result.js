@@ -93,6 +93,12 @@ function saveFullWorkbook(answer) {
 const unjudged = one => typeof one === 'string' ? one : one.says ?? one.message ?? JSON.stringify(one);
 
 /**
+ * Returns the kinds of work that the files have too little data for, or lack altogether.
+ * @param {any} answer
+ */
+const notChecked = answer => [...new Set([...answer.unknown.map(unjudged), ...answer.work_not_checked ?? []])];
+
+/**
  * Files of a year that is over are judged at its end, and a child may be late since.
  * @param {string} to
  */
@@ -112,7 +118,7 @@ function headline(answer, things, children) {
       counted(children, 'child', 'children')}`;
   if (answer.work_not_known)
     return `It is not known whether ${counted(answer.work_not_known.count, then ? 'task was' : 'task is', then ? 'tasks were' : 'tasks are')} overdue${day}`;
-  const isPartial = answer.unknown.length > 0;
+  const isPartial = notChecked(answer).length > 0;
   if (isPartial && Object.values(answer.duties).every(states => Object.keys(states).length === 0))
     return 'There is not enough data to tell whether anything is overdue';
   const whom = answer.children === 1 ? 'this child' : `these ${count(answer.children)} children`;
@@ -136,15 +142,15 @@ export function result(answer, acts) {
     element('h1', {class: 'govuk-heading-l', tabindex: -1}, headline(answer, overdue.length, children)),
     paragraph(`This shows the position on ${dayInWords(answer.to)} for ${counted(answer.children, 'child', 'children')}.`),
     dateControls(answer, acts.another),
-    ...answer.unknown.length > 0 ? [element('div', {class: 'sg-note'},
-      paragraph(`Your files do not have enough data to check the following: ${answer.unknown.map(unjudged).join('; ')}.`))] : [],
+    ...notChecked(answer).length > 0 ? [element('div', {class: 'sg-note'},
+      paragraph(`Your files do not have enough data to check the following: ${notChecked(answer).join('; ')}.`))] : [],
     ...answer.rows_left_out > 0
       ? [element('div', {class: 'sg-note'}, element('p', {class: 'govuk-body'}, leftOut(answer), leading('See the rows', 'faults')))] : [],
     element('p', {class: 'govuk-body sg-onlyprint'}, element('strong', {}, 'This list contains information about children. Keep it secure, and shred it when you have finished.')),
     element('ul', {class: 'sg-big govuk-body'},
       overdue.length === 0 && answer.work_not_known ? null : big(overdue.length, 'overdue', 'list', {before: () => list?.choose(''), isLate: true}),
       answer.work_not_known ? element('li', {}, element('b', {}, count(answer.work_not_known.count)), ' not known') : null,
-      big(soon.length, 'due in the next 10 working days', 'list',
+      soon.length === 0 && answer.work_not_known ? null : big(soon.length, 'due in the next 10 working days', 'list',
       {before: () => list?.choose('soon')}),
     big(answer.faults, answer.faults === 1 ? 'data error' : 'data errors', 'faults')),
     element('div', {class: 'sg-buttons sg-screen'},

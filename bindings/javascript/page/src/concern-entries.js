@@ -2,7 +2,7 @@
 // What a concern's record already has, for the screen that adds a report to it.
 import {dayInWords} from './days.js';
 import {element} from './elements.js';
-import {sharedEntries} from './records/history.js';
+import {copiedEntries} from './records/history.js';
 import {withStepNames} from './records/progress.js';
 
 /** @typedef {import('./concern-types').Concern} Concern */
@@ -43,8 +43,9 @@ export async function entriesOf({record, keptRecord, note, result, schema}) {
     suggested: withRejected(result.suggested ?? [], events.filter(event => result.form.notes.some(one => one.id === event.id)), schema)};
 }
 
-/** @param {Entries} entries */
-export const entryRows = entries => sharedEntries(/** @type {RecordView & Entries} */ (entries));
+/** @param {Concern} concern @param {Entries} entries */
+export const entryRows = ({record, result}, {events, schemas}) =>
+  copiedEntries(/** @type {RecordView & {evaluation: Concern['result']}} */ ({record, evaluation: result, events, schemas}));
 
 /** @param {import('./records/types').StoredEvent} note */
 const noteTitle = ({at, 'recorded-by': author, 'corrected-by': corrector}) => [`Note of ${dayInWords(at, 'short')}`,

@@ -154,5 +154,5 @@ function likelyValues({events}, type) {
  */
 export function openStep(view, {act, schema}, title) {
   view.openStep(act, {schema, title, intro: [reminder()], values: likelyValues(view, act),
-    confirmation: `Recorded: ${schema.title}`, main: ['at', 'by', 'response', 'outcome', 'challenge', 'wanted']});
+    confirmation: `Recorded: ${schema.title}`, main: ['at', 'by', 'response', 'decision', 'outcome', 'challenge', 'wanted']});
 }

@@ -2,7 +2,7 @@
 // The stages of a disagreement, and what was written at each.
 import {dayInWords} from '../days.js';
 import {button, element, paragraph} from '../elements.js';
-import {isOpen} from '../records/checklist.js';
+import {dueDate, isOpen} from '../records/checklist.js';
 import {saveDocument} from '../records/parts.js';
 import {capitalised} from '../records/step-fields.js';
 import {idsInSummary} from '../records/tasks.js';
@@ -18,7 +18,7 @@ export const isInStage = item => Boolean(item.section) && /^(challenge|response|
 /** @param {ChecklistItem} item */
 function task({name, who, due, suggested, state}) {
   return element('span', {class: 'sg-stages__task'}, `${name}${who ? `: ${who}` : ''}${due ? '. ' : ''}`,
-    due ? element('span', {}, suggested ? 'Suggested date: ' : 'Due ', element('strong', {}, dayInWords(due, 'short'))) : null,
+    due ? dueDate(due, suggested) : null,
     state === 'overdue' ? element('span', {}, ' ', element('strong', {class: 'sg-tag sg-tag--overdue'}, 'Overdue')) : null);
 }
 

@@ -45,7 +45,10 @@ export async function isAnswersFile(file) {
  */
 function splitLine(line) {
   const [, about = '', choice = ''] = /^\s*([^#\s].*?)\s*=([^=]*)$/.exec(line) ?? [];
-  return {subject: about.toLowerCase().replace(/\s+/g, ' '), about, choice: choice.trim()};
+  // The library knows a row by its code, because rows can move. A file from before 1.16 has only codes.
+  const [, words, code] = /^(.*) \((code [^()]*)\)$/.exec(about) ?? [];
+  const subject = (code ? `${about.split(' ')[0]} ${code.replace('code ', '')}` : about).toLowerCase().replace(/\s+/g, ' ');
+  return {subject, about: words ?? (/\b[0-9a-f]{10}\b/.test(about) ? 'An earlier answer about a row' : about), choice: choice.trim()};
 }
 
 /**
@@ -62,7 +65,10 @@ const savedOn = name => /\d{4}-\d\d-\d\d/.exec(name)?.[0];
  * @param {string} name
  * @param {string} other
  */
-const isNewer = (name, other) => String(savedOn(name) ?? '') > String(savedOn(other) ?? '9');
+function isNewer(name, other) {
+  const [date, otherDate] = [name, other].map(savedOn);
+  return date !== undefined && otherDate !== undefined && date > otherDate;
+}
 
 class Office {
   /** @type {File[]} */

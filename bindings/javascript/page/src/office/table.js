@@ -23,7 +23,7 @@ function format(value, type) {
     return type === 'day' && /^\d{4}-\d\d-\d\d$/.test(value ?? '') ? dayInWords(value ?? '', 'short') : value ?? '';
   if (type === 'pence')
     return (Number(value) / 100).toLocaleString('en-GB', {style: 'currency', currency: 'GBP'});
-  return type === 'percent' ? `${value}%` : count(Number(value));
+  return type === 'percent' ? `${value.toLocaleString('en-GB', {maximumFractionDigits: 1})}%` : count(Number(value));
 }
 
 /**

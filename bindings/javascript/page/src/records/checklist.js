@@ -37,11 +37,12 @@ export const canRecord = item => (item.act !== null || item.corrects !== undefin
  * @param {ChecklistItem} item
  * @param {import('./types').StepOptions} [options]
  */
-export function openItem(view, {id, act, name, subject, fields, outcome, done_label: done}, options = {}) {
+export function openItem(view, item, options = {}) {
+  const {id, act, name, subject, fields, outcome, done_label: done} = item;
   const steps = view.evaluation.result.next_steps.filter(one => one.act === act);
   const step = steps.find(one => one.checklist_ids.includes(id)) ?? steps[0];
   view.openStep(String(act), {...subject || act === STEP_DONE ? {title: outcome ? `${outcome}: ${name}` : name, confirmation: `Recorded: ${done}`} : {},
-    schema: step?.schema, fixed: fields, ...options});
+    schema: step?.schema, fixed: fields, task: item, ...options});
 }
 
 /** @param {ChecklistItem} item */
@@ -51,15 +52,21 @@ const stateInWords = ({state, urgency}) => state === 'due' && URGENT.includes(ur
 export const stateTag = (item, words = stateInWords(item)) => element('span', {class: `sg-tag sg-tag--${item.state}`}, words);
 
 /**
- * Returns when an item was done, or when it is due. A deadline stands out, and a suggested date does not.
+ * A deadline stands out, and a suggested date does not.
+ * @param {string} due
+ * @param {boolean} isSuggested
+ */
+export const dueDate = (due, isSuggested) => isSuggested ? element('span', {}, `Suggested date: ${dayInWords(due, 'short')}`)
+  : element('strong', {class: 'sg-deadline'}, `Due ${dayInWords(due, 'short')}`);
+
+/**
+ * Returns when an item was done, or when it is due.
  * @param {ChecklistItem} item
  */
 export function dateOf({state, done, due, suggested}) {
   if (done)
     return element('span', {}, dayInWords(done, 'short'), due && !suggested ? ` (due ${dayInWords(due, 'short')})` : '');
-  if (!due || state === 'not-needed')
-    return null;
-  return suggested ? element('span', {}, `Suggested date: ${dayInWords(due, 'short')}`) : element('strong', {class: 'sg-deadline'}, `Due ${dayInWords(due, 'short')}`);
+  return due && state !== 'not-needed' ? dueDate(due, suggested) : null;
 }
 
 /**

@@ -2,6 +2,7 @@
 // The library accepts an event whose date is out of order, and gives a finding. A form shows it while a typo is easy to correct.
 import {dayInWords} from '../days.js';
 import {Rejected} from './area-record.js';
+import {isOpen} from './checklist.js';
 
 /** @typedef {import('./area-record.js').AreaRecord} AreaRecord */
 
@@ -36,12 +37,30 @@ async function warningsOf(record) {
 }
 
 /**
+ * Returns a warning if a task stays open because its event is dated before the report that led to it.
+ * @param {AreaRecord} after
+ * @param {import('./types').ChecklistItem} task
+ */
+async function beforeReportWarning(after, {id, started_by: start}) {
+  const report = (await after.currentEvents()).find(event => event.id === start);
+  const at = String(after.events.at(-1)?.at);
+  if (!report || at.slice(0, 10) >= report.at.slice(0, 10))
+    return undefined;
+  const {checklist} = await after.evaluate({'with-tables': false});
+  const what = ['note', 'note-reviewed'].includes(report.type) ? 'note' : 'entry';
+  return checklist.some(item => item.id === id && isOpen(item))
+    ? `The ${what} that led to this task is dated ${dayInWords(report.at.slice(0, 10))}, which is after ${dayInWords(at.slice(0, 10))}. `
+      + `So the task will stay open. If the ${what} has the wrong date, correct that first.` : undefined;
+}
+
+/**
  * Returns a warning that a change has caused, if there is one.
  * @param {AreaRecord} before
  * @param {AreaRecord} after
+ * @param {import('./types').ChecklistItem} [task] that the change is meant to complete
  */
-export async function newDateWarning(before, after) {
+export async function newDateWarning(before, after, task) {
   const warnings = await warningsOf(after);
   const known = warnings.length > 0 ? await warningsOf(before) : [];
-  return warnings.find(warning => !known.includes(warning));
+  return warnings.find(warning => !known.includes(warning)) ?? (task && beforeReportWarning(after, task));
 }

@@ -14,7 +14,7 @@ import {missingRulesNote} from '../rules/saved-with.js';
 import {CHANGES, discard, isUnsaved, keepTyping, markUnsaved, mayDiscard, typedText} from '../typing.js';
 import {AreaRecord, Rejected} from './area-record.js';
 import {changeArea} from './change-area.js';
-import {answerTask, historyOf, keepingEntries, sharedEntries} from './history.js';
+import {answerTask, copiedEntries, historyOf, keepingEntries} from './history.js';
 import {authorField, newRecordForm} from './new-record.js';
 import {withAllNoteNames, withNoteNames} from './note-names.js';
 import {calendarButton, saveRecord} from './parts.js';
@@ -23,7 +23,6 @@ import {forgetReference} from './reference.js';
 import {usualSections} from './sections.js';
 import {capitalised} from './step-fields.js';
 import {stepForm} from './step-form.js';
-import {withdrawalRows} from './withdrawn.js';
 
 /** @typedef {import('../types').Answers} Answers */
 /** @typedef {import('../types').Tools} Tools */
@@ -269,7 +268,7 @@ function show(screen, tools, answers, earlier) {
     const view = shown;
     if (!view)
       return;
-    const entries = [...sharedEntries(view), ...withdrawalRows(view.record)];
+    const entries = copiedEntries(view);
     await copy(asText(screen.recordTitle ?? screen.title, [['Reference', view.record.id], ['Area', view.record.areaName], ...entries],
       view.evaluation, tools), copied);
   }

@@ -20,7 +20,6 @@ import {asText, copy, entered, forPaper} from '../record.js';
 import {Rejected} from '../records/area-record.js';
 import {saveDocument, saveRecord} from '../records/parts.js';
 import {statusLine} from '../records/progress.js';
-import {withdrawalRows} from '../records/withdrawn.js';
 import {hasChanged, keepReadersPlace} from '../refresh.js';
 import {missingRulesNote} from '../rules/saved-with.js';
 import {hasCase} from '../same-case.js';
@@ -287,7 +286,7 @@ function show(tools, answers, earlier) {
     grounds.replaceChildren(hasAnswer ? restsOn(concern.result) : '');
     grounds.querySelector('details')?.toggleAttribute('open', wasOpen);
     rows = [...recordRows(concern), ...entered([...all.first, ...all.rest], {...values, signs: listOf(answers.signs)}),
-      ...entryRows(others), ...withdrawalRows(concern.record)];
+      ...entryRows(concern, others)];
     paper.replaceChildren(concern.result.form.started ? forPaper(rows, concern.result, tools) : '');
     notesRead.set(answers, concern.note.text);
     if (!hasCase(answers))

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-import {element} from '../elements.js';
+import {answerCard} from '../answer.js';
+import {button, element, paragraph} from '../elements.js';
 import {agenciesOf, isReturn, openRequest, REQUEST} from '../incident/agencies.js';
 import {AWARE, factsSchema, firstForm, openFacts, questionsOf} from '../incident/facts.js';
 import {upgrade} from '../incident/upgrade.js';
-import {isOpen, openItem} from '../records/checklist.js';
+import {answersTo, isOpen, openItem} from '../records/checklist.js';
 import {documentsOf} from '../records/parts.js';
 import {nextSteps} from '../records/steps.js';
 import {summaryAndTasks} from '../records/tasks.js';
@@ -39,6 +40,30 @@ function schemas(view) {
   };
 }
 
+/**
+ * The library hides whether to notify while a step says it. Here, that step can be a screen further down, so the row is shown with its date.
+ * @param {RecordView} view
+ * @param {import('../types').Summary} summary
+ */
+function answerOf({evaluation}, summary) {
+  const ids = evaluation.checklist.filter(item => item.act === 'notification-sent').map(({id}) => id);
+  const step = summary.steps.slice(1).find(one => ids.includes(String(one.checklist_id)));
+  const rows = summary.rows.map(row => row.name === 'notify' && row.hidden && step
+    ? {...row, main: true, text: step.deadline ? `${row.text} Deadline: ${step.by}.` : row.text} : row);
+  return answerCard({...summary, rows}, evaluation);
+}
+
+/** @param {import('../records/types').ChecklistItem} item */
+const asksAboutEntry = item => Boolean(item.corrects) && isOpen(item);
+
+/**
+ * Asks which child an entry is about. This comes first, because the answer and the documents depend on it.
+ * @param {RecordView} view
+ */
+const questionsAboutEntries = view => element('div', {class: 'sg-narrow'}, ...view.evaluation.checklist.filter(asksAboutEntry).map(item =>
+  element('div', {class: 'sg-note'}, paragraph(item.to_do_label), element('div', {class: 'sg-buttons sg-screen'},
+    ...answersTo(view, item, one => openItem(view, one)).map(({label, press}) => button(label, press))))));
+
 /** @type {import('../records/types').RecordScreen} */
 export const incident = {
   title: 'Respond to a serious incident',
@@ -66,10 +91,12 @@ export const incident = {
   },
   sections(view) {
     const {evaluation} = view;
-    const {answer, tasks} = summaryAndTasks(view, {items: evaluation.checklist.filter(item => !isReturn(item))});
+    const {answer, tasks} = summaryAndTasks(view, {makeCard: summary => answerOf(view, summary),
+      items: evaluation.checklist.filter(item => !isReturn(item) && !asksAboutEntry(item))});
     const lists = [tasks, agenciesOf(view)];
     const isWaiting = evaluation.checklist.some(item => isReturn(item) && isOpen(item));
     return {
+      above: questionsAboutEntries(view),
       answer: element('div', {}, answer, questionsOf(view)),
       tasks: element('div', {}, ...isWaiting ? lists.reverse() : lists),
       beside: [documentsOf({...view, documents: view.documents.filter(info => !info.to)}), nextSteps(view, FREQUENT)],
