@@ -186,6 +186,8 @@ add_step (const Actions *self,
 
       parts.headline = headline
           = say (self, by != NULL ? rule : "undated-action", "headline", reference, by);
+      if (!action->is_returned)
+        parts.after_headline = what;
       if (by != NULL)
         {
           g_autofree char *act = say (self, rule, "name", reference, NULL);

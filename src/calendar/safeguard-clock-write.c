@@ -113,6 +113,8 @@ write_limit (const SafeguardTimescaleRule *rule, SafeguardJson *builder)
   if (rule->limit.unit == SAFEGUARD_UNIT_NONE && rule->at_latest.unit == SAFEGUARD_UNIT_NONE
       && !is_in_readings)
     safeguard_json_add_boolean (builder, "no_limit", TRUE);
+  if (rule->limit.unit == SAFEGUARD_UNIT_DAY)
+    safeguard_json_add_boolean (builder, "fixed_date", TRUE);
 }
 
 static void

@@ -243,9 +243,10 @@ set_rule (const SafeguardAuditScheme *scheme,
                                count)
             : g_strdup ("The audit checks how each agency safeguards children");
 
-  parts->why = is_suggested (scheme->citations) || scheme->citations == NULL
-                   ? g_strconcat (why, ".", NULL)
-                   : safeguard_summary_cite (why, scheme->citations);
+  gboolean is_cited = scheme->citations != NULL && !is_suggested (scheme->citations);
+  g_autofree char *sentence = g_strconcat (why, is_cited ? "" : ".", NULL);
+
+  safeguard_summary_set_why (parts, sentence, is_cited ? scheme->citations : NULL);
   if (scheme->citations != NULL)
     safeguard_summary_set_rule (parts, layers, scheme->citations,
                                 is_suggested (scheme->citations) ? "the model's standards" : NULL,

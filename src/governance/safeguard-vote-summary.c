@@ -199,13 +199,12 @@ summarise_notifying (SafeguardVoteRuling *self,
   if (follows_law (vote->rule))
     {
       GListModel *law = safeguard_decision_get_citations (vote->rule->decision, 0);
-      g_autofree char *says = safeguard_summary_cite ("the council has the duty to notify", law);
 
       out->urgency = MAX (out->urgency, SAFEGUARD_URGENCY_BY);
       safeguard_headline_date_set (out, due, FALSE, NULL, SAFEGUARD_RULING (self)->at.day);
-      g_free (out->why);
-      out->why = safeguard_summary_cite (NULL, law);
-      safeguard_summary_set_rule (out, vote->governance->layers, law, says, NULL);
+      safeguard_summary_set_why (out, NULL, law);
+      safeguard_summary_set_cited_rule (out, vote->governance->layers, law,
+                                        "the council has the duty to notify");
     }
   else
     {

@@ -777,6 +777,7 @@ thresholds:
     strategy-discussion:
       cite: {document: working-together, editions: {england-2023: {page: "86"}}}
       do: Hold a strategy discussion with the police and health to agree how to keep the child safe.
+      after-headline: Agree with the police and health how to keep the child safe.
       who: social worker
       by: today
       not-for: public
@@ -896,6 +897,7 @@ thresholds:
       tell-family: "yes"
       steps:
         - {do: Listen to the child. Get any injuries treated. Ask a GP or mental health service for help.,
+           after-headline: Get any injuries treated. Ask a GP or mental health service for help.,
            who: an adult the child trusts, by: now, urgency: now, anywhere: true,
            id: listen-and-treat, done: Child heard and any injuries treated,
            ended-by: [assessment-completed]}
@@ -994,6 +996,7 @@ thresholds:
     - when: {all: [goes-missing, {none: [child-back]}]}
       steps:
         - do: If the child is still missing, call the police now. Use 999 if you fear for their safety.
+          after-headline: Use 999 if you fear for their safety.
           anywhere: true
           who: parent or carer
           by: now
@@ -1045,6 +1048,7 @@ thresholds:
       steps:
         - &accommodate
           {do: Find the child somewhere safe to stay tonight. Look for signs of trafficking., who: social worker, by: tonight,
+           after-headline: Look for signs of trafficking.,
            cite: {document: children-act-1989, section: section 20(1)},
            id: accommodate-unaccompanied-child, done: Safe place to stay found, ended-by: [became-looked-after, assessment-completed]}
       cite: {document: children-act-1989, section: section 20(1)}
@@ -1056,6 +1060,7 @@ thresholds:
       steps:
         - &own-worker
           do: Update the child's social worker. If there is no answer, ask for the duty social worker.
+          after-headline: If there is no answer, ask for the duty social worker.
           who: the person with the concern
           by: today
           contact: true
@@ -1397,6 +1402,7 @@ thresholds:
         - do: >-
             Stay with the child. Get medical help from a doctor, NHS 111 or a hospital. Call 999 if you cannot keep the
             child safe.
+          after-headline: Get help from a doctor, NHS 111 or a hospital. Call 999 if you cannot keep the child safe.
           who: anyone who is with the child
           by: now
           urgency: now
@@ -1664,6 +1670,7 @@ thresholds:
           short: "Today: rule out harm, or tell social care"
           steps:
             - {do: Listen to the child. Get any injuries treated. Ask a GP or mental health service for help.,
+               after-headline: Get any injuries treated. Ask a GP or mental health service for help.,
                who: an adult the child trusts, by: now, urgency: now, anywhere: true,
                id: listen-and-treat, done: Child heard and any injuries treated,
                ended-by: [assessment-completed]}
@@ -1681,6 +1688,7 @@ thresholds:
           short: "Today: rule out harm, or tell social care"
           steps:
             - do: If the child is still missing, call the police now. Use 999 if you fear for their safety.
+              after-headline: Use 999 if you fear for their safety.
               anywhere: true
               who: parent or carer
               by: now

@@ -178,7 +178,7 @@ safeguard_proceeding_ruling_tell_stage (SafeguardProceedingRuling *self,
   safeguard_proceeding_ruling_add_stage (self, by, out);
   if (clock == own)
     add_other_clocks (self, own, out);
-  out->why = safeguard_summary_cite (stage->name, stage->citations);
+  safeguard_summary_set_why (out, stage->name, stage->citations);
   out->headline = g_strdup (stage->name);
   if (clock != NULL)
     summarise_clock (self, clock, out);

@@ -211,10 +211,11 @@ check_step (const SafeguardLayers *layers,
             const SafeguardNode *step,
             SafeguardIssueLog *log)
 {
-  static const char *const texts[]
-      = {"name",       "do",        "done",         "who",          "headline",      "short",
-         "why",        "clock",     "stage",        "same-as",      "if-overdue",    "due-with",
-         "if-outcome", "why-after", "also-overdue", "done-by-vote", "rests-on-vote", NULL};
+  static const char *const texts[] = {
+      "name",       "do",        "done",         "who",          "headline",      "short",
+      "why",        "clock",     "stage",        "same-as",      "if-overdue",    "due-with",
+      "if-outcome", "why-after", "also-overdue", "done-by-vote", "rests-on-vote", "after-headline",
+      NULL};
   static const char *const on_hold[] = {"waits", "continues", NULL};
   static const char *const comes_first[]
       = {"always", "before-deadlines", "unless-urgent", "never", NULL};

@@ -195,8 +195,7 @@ tell_why (const Pair *pair, SafeguardSummaryParts *out)
       "You must %s at least %s before you %s%s", get_act (pair->rule), limit,
       get_act (pair->later->rule), is_verified ? "" : ". This period has not been confirmed");
 
-  g_free (out->why);
-  out->why = safeguard_summary_cite (why, citations);
+  safeguard_summary_set_why (out, why, citations);
 }
 
 static void

@@ -106,8 +106,7 @@ cite_earlier_duty (SafeguardProceedingRuling *self, SafeguardSummaryParts *out)
       for (guint j = 0; j < ids->len; j++)
         if (g_str_equal (g_array_index (ids, const char *, j), clock->rule->id))
           {
-            g_free (out->why);
-            out->why = safeguard_summary_cite (clock->rule->name, clock->rule->citations);
+            safeguard_summary_set_why (out, clock->rule->name, clock->rule->citations);
             return;
           }
     }
@@ -176,14 +175,13 @@ add_unpublished_report (SafeguardSummaryParts *out)
     return;
   g_free (out->headline);
   g_free (out->brief);
-  g_free (out->why);
   safeguard_summary_clear_rule (out);
   out->urgency = SAFEGUARD_URGENCY_NEXT;
   out->basis = SAFEGUARD_BASIS_LAW;
   out->headline
       = g_strdup ("Send the unpublished report to the national panel and the Secretary of State.");
   out->brief = g_strdup ("Send the unpublished report");
-  out->why = g_strdup ("They must have the report even if it is not published.");
+  safeguard_summary_set_why (out, "They must have the report even if it is not published.", NULL);
   out->rule = g_strdup ("Law: Children Act 2004, section 16F(3)(c).");
 }
 

@@ -87,11 +87,10 @@ safeguard_summary_set_duty_source (SafeguardSummaryParts *self,
     return FALSE;
 
   const char *date = safeguard_node_say (find_source (layers, id, dated_by, NULL), "date");
-  g_autofree char *says = safeguard_summary_cite (name, citations);
 
   /* This keeps the warning about a date that has not been checked against newer guidance. */
   safeguard_summary_set_rule (self, layers, dated_by, NULL, NULL);
-  safeguard_summary_set_rule (self, layers, citations, says, NULL);
+  safeguard_summary_set_cited_rule (self, layers, citations, name);
   if (date == NULL)
     {
       safeguard_summary_add_date_source (self, dated_by);

@@ -10,7 +10,8 @@ typedef struct _SafeguardDutyStep
   char *id;
   gboolean has_default_id; /* the pack gives none */
   char *act;
-  char *done; /* the label once it is done, or NULL */
+  char *after_headline; /* what @act adds to a headline that asks for it, or NULL */
+  char *done;           /* the label once it is done, or NULL */
   char *who;
   char *by;
   SafeguardUrgency urgency;

@@ -13,6 +13,7 @@ clear_step (gpointer data)
 
   g_free (self->id);
   g_free (self->act);
+  g_free (self->after_headline);
   g_free (self->done);
   g_free (self->who);
   g_free (self->by);
@@ -92,6 +93,7 @@ read_step (SafeguardPack *pack, const SafeguardNode *node, const char *id, Safeg
 
   self->id = id != NULL ? g_strdup (id) : dup_id (node, "id", log);
   self->act = dup_text (node, "do", log);
+  self->after_headline = dup_text (node, "after-headline", log);
   self->done = dup_text (node, "done", log);
   self->who = dup_text (node, "who", log);
   self->by = dup_text (node, "by", log);

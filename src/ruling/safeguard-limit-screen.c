@@ -337,8 +337,8 @@ count (const SafeguardLimitScreen *self, const SafeguardClock *clock)
                                 named, "day", day, "limit", limit, (char *)NULL);
 }
 
-static char *
-say_why (const SafeguardLimitScreen *self,
+static void
+set_why (const SafeguardLimitScreen *self,
          const SafeguardTimescaleRule *rule,
          const SafeguardClock *clock)
 {
@@ -346,7 +346,8 @@ say_why (const SafeguardLimitScreen *self,
       = safeguard_node_as_text (safeguard_timescale_rule_find_screen (rule, "why"), NULL);
   g_autofree char *counted = said == NULL && clock != NULL ? count (self, clock) : NULL;
 
-  return safeguard_summary_cite (
+  safeguard_summary_set_why (
+      self->out,
       said != NULL      ? said
       : counted != NULL ? counted
                         : rule->name,
@@ -398,7 +399,7 @@ safeguard_limit_screen_tell (const SafeguardLimitScreen *self,
   safeguard_limit_tell_headline (self->out, rule, clock, by);
   self->out->family = g_strdup (
       safeguard_node_as_text (safeguard_timescale_rule_find_screen (rule, "family"), NULL));
-  self->out->why = say_why (self, rule, clock);
+  set_why (self, rule, clock);
 }
 
 gboolean

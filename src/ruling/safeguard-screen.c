@@ -275,7 +275,7 @@ show (const SafeguardScreen *screen,
   out->family = g_strdup (safeguard_node_say (screen->said, "family"));
   out->tell_family
       = safeguard_tell_family_read (safeguard_node_get (screen->said, "tell-family"), NULL);
-  out->why = why != NULL ? safeguard_summary_cite (why, screen->citations) : NULL;
+  safeguard_summary_set_why (out, why, why != NULL ? screen->citations : NULL);
   add_steps (subject, screen, out);
 }
 

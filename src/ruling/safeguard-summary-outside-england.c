@@ -43,7 +43,7 @@ safeguard_summary_reword_outside_england (SafeguardSummaryParts *self,
 
   safeguard_summary_remove_notices (self);
   safeguard_summary_remove_rows (self);
-  g_clear_pointer (&self->why, g_free);
+  safeguard_summary_set_why (self, NULL, NULL);
   /* Keep a warning not to tell the family. Other advice about them describes England's process. */
   if (!self->danger && self->tell_family == SAFEGUARD_TELL_FAMILY_YES)
     safeguard_summary_set_family (self, safeguard_phrase ("outside-family"), self->tell_family);

@@ -31,6 +31,8 @@ safeguard_summary_parts_copy (const SafeguardSummaryParts *self)
   copy.headline = g_strdup (self->headline);
   copy.family = g_strdup (self->family);
   copy.why = g_strdup (self->why);
+  if (self->why_source.citation != NULL)
+    g_object_ref (self->why_source.citation);
   copy.rule = g_strdup (self->rule);
   copy.rule_source = self->rule_source != NULL ? g_object_ref (self->rule_source) : NULL;
   copy.level = g_strdup (self->level);
@@ -60,7 +62,7 @@ safeguard_summary_parts_clear (SafeguardSummaryParts *self)
   g_free (self->brief);
   g_free (self->headline);
   g_free (self->family);
-  g_free (self->why);
+  safeguard_summary_set_why (self, NULL, NULL);
   g_free (self->level);
   safeguard_summary_clear_rule (self);
   free_array (self->notices, g_free);

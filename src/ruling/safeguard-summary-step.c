@@ -25,6 +25,7 @@ safeguard_summary_step_finalize (GObject *object)
   g_free (self->by);
   g_free (self->contact);
   g_free (self->age);
+  g_free (self->after_headline);
   g_free (self->rule);
   g_free (self->event);
   g_clear_object (&self->clock);

@@ -226,18 +226,21 @@ word_referral (SafeguardLevelRuling *cautious, const SafeguardSummaryParts *out)
                                                                      : "note-refer-today");
 }
 
-/* (transfer full) */
-static char *
-describe_reason (SafeguardLevelRuling *self)
+static void
+set_reason (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
 {
   const SafeguardNotes *notes = SAFEGUARD_RULING (self)->notes;
   SafeguardDuty *duty = self->cautious->duty;
 
-  if (self->cautious->action == SAFEGUARD_ACTION_RECORD && notes->is_set_aside)
-    return g_strdup (safeguard_phrase ("summary-set-aside-why"));
   if (self->cautious->action == SAFEGUARD_ACTION_RECORD)
-    return g_strdup (
-        safeguard_phrase (notes->is_understood ? "summary-record-why" : "summary-record-unread"));
+    {
+      const char *phrase = notes->is_set_aside    ? "summary-set-aside-why"
+                           : notes->is_understood ? "summary-record-why"
+                                                  : "summary-record-unread";
+
+      safeguard_summary_set_why (out, safeguard_phrase (phrase), NULL);
+      return;
+    }
 
   g_autofree char *known = safeguard_level_ruling_name_known (self);
   g_autofree char *named = safeguard_notes_describe (notes);
@@ -248,7 +251,7 @@ describe_reason (SafeguardLevelRuling *self)
       known != NULL ? known : "", "what",
       named != NULL ? named : safeguard_phrase ("note-possible-harm"), (char *)NULL);
 
-  return safeguard_summary_cite (text, duty != NULL ? safeguard_duty_get_citations (duty) : NULL);
+  safeguard_summary_set_why (out, text, duty != NULL ? safeguard_duty_get_citations (duty) : NULL);
 }
 
 /* Whether a fact replaced the duty's advice about the family. */
@@ -383,10 +386,7 @@ safeguard_level_ruling_summarise_notes (SafeguardLevelRuling *self, SafeguardSum
 
   out->provisional = raised || self->duty == NULL || !notes->is_understood;
   if (raised || out->action == SAFEGUARD_ACTION_RECORD)
-    {
-      g_free (out->why);
-      out->why = describe_reason (self);
-    }
+    set_reason (self, out);
   if (!notes->is_understood && out->action > SAFEGUARD_ACTION_RECORD && !out->danger)
     safeguard_summary_add_safety_notice (out, safeguard_phrase ("summary-record-unread"));
   if (out->danger)

@@ -369,22 +369,24 @@ safeguard_level_ruling_name_known (SafeguardLevelRuling *self)
 }
 
 /* "Reported: needs unclear (Safeguarding Children in Stockport, ...)" */
-static char *
-describe_reason (SafeguardLevelRuling *self)
+static void
+set_reason (SafeguardLevelRuling *self, SafeguardSummaryParts *out)
 {
   const char *said = safeguard_duty_peek_texts (self->duty)->why;
   const SafeguardLevelRow *row = safeguard_level_ruling_peek_row (self);
 
   if (said != NULL)
-    return g_strdup (said);
+    {
+      safeguard_summary_set_why (out, said, NULL);
+      return;
+    }
 
   g_autofree char *known = safeguard_level_ruling_name_known (self);
   gboolean is_local = row != NULL && !self->thresholds->suggested && find_level (self) != NULL
                       && !is_enquiry_or_child_in_need (self);
 
-  return safeguard_summary_cite (known != NULL ? known : safeguard_duty_get_name (self->duty),
-                                 is_local ? row->citations
-                                          : safeguard_duty_get_citations (self->duty));
+  safeguard_summary_set_why (out, known != NULL ? known : safeguard_duty_get_name (self->duty),
+                             is_local ? row->citations : safeguard_duty_get_citations (self->duty));
 }
 
 static void
@@ -702,7 +704,7 @@ summarise (SafeguardLevelRuling *confirmed, SafeguardSummaryParts *out)
         self->duty != NULL ? safeguard_duty_get_id (self->duty) : NULL, contact);
   safeguard_level_ruling_fit_general_steps (self, out);
   if (confirmed->duty != NULL)
-    out->why = describe_reason (confirmed);
+    set_reason (confirmed, out);
   if (confirmed != self)
     {
       safeguard_level_ruling_lead_with_sign (self, out);

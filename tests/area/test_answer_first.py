@@ -50,6 +50,87 @@ class Cases(unittest.TestCase):
             for case in before, after:
                 self.assertIn('transfer-in-conference', list_open(case))
                 self.assertFalse({'find-out', 'decide-response'} & set(list_open(case)))
+                self.assertEqual(get_main_row(case), ('stage', 'Moved in from another area on Mon 12 Oct 2026.'))
+                self.assertFalse([step for step in read(case)['steps'] if 'discussion' in step['checklist_id']])
+
+    def test_a_social_worker_decides_nothing_for_a_status_alone(self):
+        for status, task in ('looked_after', 'ask-when-care-began'), ('child_protection_plan', 'ask-when-plan-began'):
+            case = self.start('2026-11-16', '2026-11-16', **{status: True})
+            self.assertNotIn('decide-response', list_open(case))
+            case.add('facts', **SAFE)
+            self.assertEqual([step['checklist_id'] for step in read(case)['steps']], [f'{task}@e1'])
+            for event, fields in ('facts', {'young_carer': True}), ('note', {'text': 'Her mother rang today'}):
+                case = self.start('2026-11-16', '2026-11-16', **{status: True}, **SAFE)
+                case.add(event, **fields)
+                self.assertIn('decide-response', list_open(case))
+        self.assertIn('decide-response', list_open(self.start('2026-11-16', '2026-11-16', in_area=True)))
+
+    def test_a_visit_that_the_headline_asks_for_is_a_task(self):
+        area = Area.open('leeds', now='2027-01-08T12:00')
+        case = area.create('concern', 'c1')
+        for event, day in ('referral-received', 26), ('referral-decided', 27), ('child-seen', 29):
+            case.add(event, at=f'2026-10-{day}')
+        visit = list_open(case)['assessment/see-again']
+        self.assertEqual((visit.act, visit.urgency), ('child-seen', 'today'))
+        self.assertEqual([row['state'] for row in area.list_due([case]) if row['checklist_id'] == visit.id], ['today'])
+        case.add('child-seen')
+        self.assertNotIn('assessment/see-again', list_open(case))
+        self.assertNotIn('See the child', read(case)['headline'])
+
+    def test_nobody_is_asked_whether_to_hold_a_discussion_that_is_needed(self):
+        case = self.start('2026-11-17', '2026-11-16', neglect=True)
+        self.assertEqual(list_open(case)['decide-on-harm'].urgency, 'today')
+        case.add('facts', unexplained_injury=True)
+        steps = {step['checklist_id'].partition('@')[0] for step in read(case)['steps']}
+        self.assertEqual(steps & {'strategy-discussion', 'decide-on-harm'}, {'strategy-discussion'})
+
+    def test_a_child_is_to_be_seen_only_once(self):
+        case = self.start('2026-12-12', '2026-10-27', young_carer=True)
+        case.add('referral-received', at='2026-10-27')
+        case.add('referral-decided', at='2026-10-28')
+        steps = {step['checklist_id'].partition('@')[0] for step in read(case)['steps']}
+        self.assertEqual(steps & {'see-child', 'assessment/prepare'}, {'assessment/prepare'})
+
+    def test_the_first_step_adds_to_the_headline_without_repeating_it(self):
+        area = Area.open('rutland', now='2026-11-16T12:00')
+        case = area.create('concern', 'c1')
+        case.add('facts', record_keeper='safeguarding-lead', age=12, child_protection_plan=True)
+        text, task = str(case.evaluate().summary), "Update the child's social worker"
+        self.assertEqual(text.count(task), 1)
+        self.assertIn(read(case)['steps'][0]['after_headline'], text)
+        self.assertEqual([(row['state'], task in row['name']) for row in area.list_due([case])],
+                         [('urgent', False), ('today', True)])
+
+    def test_a_step_that_the_headline_does_not_ask_for_is_given_in_full(self):
+        case = self.start('2026-11-16', '2026-11-16', record_keeper='teacher', suicidal=True, significant_harm=True)
+        first = read(case)['steps'][0]
+        self.assertEqual(first['checklist_id'], 'get-medical-help@e1')
+        self.assertIn(first['do'], str(case.evaluate().summary))
+
+    def test_routine_advice_gives_way_to_national_dates(self):
+        case = self.start('2026-10-18', '2026-10-13')
+        for event in 'referral-received', 'strategy-discussion', 'child-seen':
+            case.add(event, at='2026-10-13')
+        case.add('initial-conference-held', at='2026-10-16', plan=True)
+        steps = read(case)['steps']
+        self.assertEqual([step['due'] for step in steps if step.get('hidden')], [None])
+        self.assertEqual(sum(step['due'] is None for step in steps if not step.get('hidden')), 1)
+
+    def test_a_visit_in_an_enquiry_is_asked_for_once(self):
+        case = self.start('2026-11-16', '2026-11-16')
+        for event in 'referral-received', 'strategy-discussion':
+            case.add(event)
+        self.assertEqual(str(case.evaluate().summary).count('See the child'), 1)
+
+    def test_a_binding_date_is_the_only_timescale_in_its_step(self):
+        case = self.start('2027-01-08', '2027-01-06')
+        case.add('became-looked-after', at='2027-01-06', placement_type='other')
+        plan = list_open(case)['care-plan']
+        self.assertEqual((str(plan.due), plan.suggested), ('2027-01-20', False))
+        self.assertNotIn('working days', plan.to_do_label)
+        clocks = {clock['checklist_id']: clock for clock in json.loads(case.evaluate().to_json())['result']['due']}
+        self.assertTrue(clocks[plan.id]['fixed_date'])
+        self.assertNotIn('fixed_date', clocks['looked-after-first-review'])
 
     def test_private_fostering_ends_screening_only_under_16(self):
         for age, is_screened in (15, False), (16, True):
@@ -112,6 +193,21 @@ class Incidents(unittest.TestCase):
         step = next(step for step in read(incident)['steps'] if step['checklist_id'] == 'notification-sent')
         self.assertEqual(step['do'], 'Notify the national panel of the serious incident.')
 
+    def test_the_headline_stands_for_a_notification_that_is_in_time(self):
+        incident = self.start('2026-11-10', '2026-11-09', child_seriously_harmed=True,
+                              abuse_or_neglect_known_or_suspected=True)
+        for action in 'other-children', 'strategy-discussion':
+            incident.add('immediate-action-done', at='2026-11-09', action=action)
+        self.assertEqual(read(incident)['steps'][0]['checklist_id'], 'notification-sent')
+        self.assertIn('steps/0/do', read(incident)['left_out'])
+
+    def test_a_step_to_notify_hides_the_row_after_a_contrary_decision(self):
+        incident = self.start('2026-11-11', '2026-11-09', child_seriously_harmed=True,
+                              abuse_or_neglect_known_or_suspected=True)
+        incident.add('criteria-not-met', at='2026-11-10', reason='The injury will heal')
+        self.assertEqual(read(incident)['steps'][0]['checklist_id'], 'contradicted-decision')
+        self.assertEqual([row.get('hidden') for row in read(incident)['rows'] if row['name'] == 'notify'], [True])
+
     def test_an_import_gives_no_date_for_the_notification(self):
         incident = start('incident', '2026-11-11')
         incident.add('authority-aware', at='2026-11-02')
@@ -147,6 +243,19 @@ class Disputes(unittest.TestCase):
         dispute.add('escalated', at='2026-09-14', by='health', to='model-lead-partners')
         dispute.add('escalated', at='2026-10-30', by='health')
         self.assertIsNone(read(dispute)['steps'][0]['due'])
+
+    def test_the_areas_own_process_is_mentioned_once(self):
+        for area in 'birmingham', 'stockport', 'kent':
+            dispute = start('dispute', '2026-10-12', area)
+            dispute.add('raised', by='school', parties=['school', 'local-authority'], kind='between-practitioners')
+            summary = read(dispute)
+            self.assertEqual(len(summary['other_notices']) + summary['rule'].count('own process'), 1, summary)
+
+    def test_the_headline_stands_for_another_route(self):
+        dispute = start('dispute', '2026-10-12')
+        dispute.add('raised', by='school', parties=['school', 'local-authority'], kind='conference-decision')
+        self.assertEqual(read(dispute)['steps'][0]['checklist_id'], 'other-route')
+        self.assertIn('steps/0/do', read(dispute)['left_out'])
 
     def test_a_request_for_a_conference_is_a_route(self):
         dispute = start('dispute', '2026-10-12')

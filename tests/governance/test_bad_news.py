@@ -90,8 +90,13 @@ class Processes(unittest.TestCase):
 
 class WorkPlans(unittest.TestCase):
     def count_notices(self, record, group, day=None):
-        """A notice that the group's reports are missing is about something else."""
-        return sum(group in notice and 'no entr' not in notice for notice in record.evaluate(day).summary.notices)
+        """Counts only the notices that the same record would not have if nobody had answered `on-track`."""
+        stored = json.loads(record.to_json())
+        for event in stored['events']:
+            event.pop('on-track', None)
+        area = STOCKPORT_2019 if stored['area'] == 'stockport' else TODAY
+        others = area.load(json.dumps(stored)).evaluate(day).summary.notices
+        return sum(group in notice and notice not in others for notice in record.evaluate(day).summary.notices)
 
     def test_the_notice_lasts_until_that_group_is_on_track(self):
         record = TODAY.create('partnership')

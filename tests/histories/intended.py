@@ -29,3 +29,20 @@ def a_lasting_status_is_not_a_report(loss):
     return (loss.what in ('find-out', 'update-social-worker') and loss.how == 'missing'
             and {'immediate-danger=no', 'signs-of-harm=no'} <= said
             and not said.isdisjoint({'looked-after', 'child-protection-plan'}))
+
+
+@intended
+def a_status_alone_is_not_a_referral(loss):
+    """A social worker who enters only that a child is in care or on a protection plan has no response to decide."""
+    said = {word for move in loss.case.moves for word in move.split()}
+    return (loss.what in ('decide-response', 'see-child') and loss.how == 'missing'
+            and not said.isdisjoint({'looked-after', 'child-protection-plan'})
+            and any(task.id.startswith('ask-when-') for task in loss.case.view.tasks))
+
+
+@intended
+def a_needed_discussion_covers_the_decision_on_it(loss):
+    """While a strategy discussion is to be held today, deciding whether to hold one is not a second task for today."""
+    return (loss.what == 'decide-on-harm' and loss.how == 'less urgent'
+            and any(task.id.startswith('strategy-discussion') and task.urgency in ('today', 'now')
+                    for task in loss.case.view.tasks))

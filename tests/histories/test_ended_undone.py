@@ -114,7 +114,7 @@ class Reopening(unittest.TestCase):
     def test_a_duty_keeps_its_due_date(self):
         case = play(COUNCIL, ASSESSMENT, 'wait 3; case-closed; wait 90; step-reopened step=assessment id=again')
         self.assertEqual([(task.id, task.due, task.is_overdue) for task in case.view.tasks],
-                         [('assessment', '2025-05-08', True)])
+                         [('assessment', '2025-05-08', True), ('assessment/see-again@e2', '', False)])
         for entry in ('assessment-completed', f'{DECISION}again'):
             self.assertEqual(case.then(entry).view.status, 'closed')
 

@@ -49,12 +49,15 @@ class Length(unittest.TestCase):
         for result in self.results:
             summary = result.summary
             items = {item.id: item for item in result.checklist}
-            urgent = [step for step in summary.steps if items[step.checklist_id].urgency in ('now', 'today')]
+            # The headline gives the rest of a step that has `after_headline`.
+            urgent = [step.get('after_headline', step['do'])
+                      for step in json.loads(result.to_json())['summary']['steps']
+                      if items[step['checklist_id']].urgency in ('now', 'today')]
             warnings = [summary.family] if summary.tell_family in ('not-first', 'victim-only') else []
             # The step that rules out harm also says to tell children's social care.
             is_repeated = any(name.startswith('rule-out-harm') for name in items)
             notices = [text for text in summary.other_notices if not (is_repeated and 'Still worried' in text)]
-            for text in (*(step.act.rstrip('.') for step in urgent), *summary.safety_notices, *notices, *warnings):
+            for text in (*(step.rstrip('.') for step in urgent), *summary.safety_notices, *notices, *warnings):
                 self.assertIn(text, str(summary))
 
     def test_json_names_what_is_left_out(self):

@@ -236,7 +236,7 @@ class Duties(unittest.TestCase):
     def test_an_overdue_conference_comes_first(self):
         self.assertEqual([step.checklist_id for step in make('strategy-discussion 11-03').evaluate().summary.steps],
                          ['initial-conference', 'see-in-enquiry@e1', 'see-in-enquiry/household@e1',
-                          'initial-conference/prepare@e1', 'section-47-enquiry'])
+                          'section-47-enquiry'])
 
     def test_an_open_item_never_disappears(self):
         listed = 0

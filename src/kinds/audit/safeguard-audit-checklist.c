@@ -52,6 +52,7 @@ add_item (const Checklist *self,
   /* The partnership chooses the dates, even if the standards are the model's. */
   parts.basis = parts.due != 0 ? SAFEGUARD_BASIS_LOCAL : SAFEGUARD_BASIS_MODEL;
   parts.why = self->plan->answer.why;
+  parts.why_source = self->plan->answer.why_source;
   if (end != NULL)
     {
       SafeguardAuditEventType type = safeguard_audit_event_get_type_of (end);

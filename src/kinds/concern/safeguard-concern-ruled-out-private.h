@@ -14,6 +14,9 @@ gboolean safeguard_concern_is_up_to_date (const SafeguardConcernFile *file,
 /* Completes the task to find out about danger, if the answers show no need above universal. Returns
  * whether it did. */
 gboolean safeguard_concern_finish_finding_out (SafeguardConcernFile *file);
+/* Ends social care's tasks for a new report, if the record gives only a lasting status, such as
+ * having a protection plan. Returns whether it did. */
+gboolean safeguard_concern_settle_status (SafeguardConcernFile *file);
 /* Whether @task only asks how to respond, and a lead's answers have already shown that. */
 gboolean safeguard_concern_is_settled_by_lead (const SafeguardConcernFile *file,
                                                const SafeguardCaseTask *task);

@@ -129,6 +129,19 @@ is_needless (const SafeguardConcernFile *file, const SafeguardCaseTask *task)
          && is_only_status (file, (const SafeguardWorry *)task->report);
 }
 
+static void
+end_task (SafeguardConcernFile *file,
+          SafeguardCaseTask *task,
+          const SafeguardCaseEntry *entry,
+          gboolean is_done)
+{
+  if (task->ended_by == NULL)
+    g_queue_unlink (&task->queue->tasks, &task->link);
+  task->ended_by = entry;
+  task->is_done = is_done;
+  safeguard_casework_note_revival (file->casework, task);
+}
+
 gboolean
 safeguard_concern_finish_finding_out (SafeguardConcernFile *file)
 {
@@ -148,12 +161,8 @@ safeguard_concern_finish_finding_out (SafeguardConcernFile *file)
 
       if (!can_be_ended_by (task, answer) || !(is_done || is_needless (file, task)))
         continue;
-      if (task->ended_by == NULL)
-        g_queue_unlink (&task->queue->tasks, &task->link);
-      task->ended_by = answer;
-      task->is_done = is_done;
+      end_task (file, task, answer, is_done);
       has_finished = TRUE;
-      safeguard_casework_note_revival (file->casework, task);
     }
   return has_finished;
 }
@@ -174,6 +183,64 @@ safeguard_concern_find_revival (const SafeguardConcernFile *file, const Safeguar
         return worry->report.entry;
     }
   return NULL;
+}
+
+/* --- a lasting status in social care's own record */
+
+static gboolean
+gives_lasting_status (const SafeguardConcernFile *file, const SafeguardWorry *worry)
+{
+  for (guint i = 0; i < worry->report.signs->len; i++)
+    if (is_listed (file, "lasting-statuses",
+                   g_array_index (worry->report.signs, SafeguardCaseSign, i).id))
+      return TRUE;
+  return FALSE;
+}
+
+/* The last entry that gives a lasting status, or NULL if the record reports anything else. */
+static const SafeguardCaseEntry *
+find_status_alone (const SafeguardConcernFile *file)
+{
+  const SafeguardCaseEntry *status = NULL;
+
+  for (guint i = 0; i < file->worries->len; i++)
+    {
+      const SafeguardWorry *worry = file->worries->pdata[i];
+
+      if (is_only_status (file, worry) && gives_lasting_status (file, worry))
+        status = worry->report.entry;
+      else if (worry->details.notes != NULL || !is_universal (file, worry))
+        return NULL;
+    }
+  return status;
+}
+
+static gboolean
+is_for_report (const SafeguardConcernFile *file, const SafeguardCaseTask *task)
+{
+  return task->ended_by == NULL && task->reopened_by == NULL && task->report != NULL
+         && is_listed (file, "only-for-reports", task->step->rule.id);
+}
+
+gboolean
+safeguard_concern_settle_status (SafeguardConcernFile *file)
+{
+  const GPtrArray *tasks = file->casework->tasks;
+  const SafeguardCaseEntry *status = find_status_alone (file);
+  gboolean awaits_response = FALSE;
+
+  for (guint i = 0; status != NULL && i < tasks->len; i++)
+    awaits_response |= is_for_report (file, tasks->pdata[i])
+                       && ((SafeguardCaseTask *)tasks->pdata[i])->step->is_response;
+  for (guint i = 0; awaits_response && i < tasks->len; i++)
+    {
+      SafeguardCaseTask *task = tasks->pdata[i];
+
+      if (is_for_report (file, task))
+        end_task (file, task, task->entry->position > status->position ? task->entry : status,
+                  FALSE);
+    }
+  return awaits_response;
 }
 
 /* --- a need that a lead has confirmed */

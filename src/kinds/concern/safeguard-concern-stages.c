@@ -228,19 +228,43 @@ append_stage (const SafeguardPlan *plan, const SafeguardCasePeriod *period, GStr
   g_string_append_printf (text, "%s%s", text->len > 0 ? " " : "", sentence);
 }
 
+/* The oldest open task that follows the child's move into the area, or NULL. */
+static const SafeguardCaseTask *
+find_arrival (const SafeguardCasework *casework)
+{
+  for (guint i = 0; i < casework->tasks->len; i++)
+    {
+      const SafeguardCaseTask *task = casework->tasks->pdata[i];
+
+      if (task->ended_by == NULL
+          && safeguard_node_list_has (get_row_rule (casework, "moving-in"), task->step->rule.id))
+        return task;
+    }
+  return NULL;
+}
+
 void
 safeguard_concern_add_stage_row (SafeguardPlan *plan)
 {
   const SafeguardCasework *casework = safeguard_concern_peek_file (plan->result)->casework;
   const SafeguardCasePeriod *period = find_main_period (casework);
+  const SafeguardCaseTask *arrival = period == NULL ? find_arrival (casework) : NULL;
 
   /* A handle has to guess the dates of its facts. */
-  if (period == NULL || safeguard_area_is_for_handle (plan->result->context.area))
+  if ((period == NULL && arrival == NULL)
+      || safeguard_area_is_for_handle (plan->result->context.area))
     return;
 
   g_autoptr (GString) stages = g_string_new (NULL);
 
-  append_stage (plan, period, stages);
+  if (period != NULL)
+    append_stage (plan, period, stages);
+  else
+    {
+      g_autofree char *sentence = fill_row (plan, "says-moved-in", "", arrival->entry->at.day);
+
+      g_string_append (stages, sentence);
+    }
   SAFEGUARD_NODE_FOREACH (id, get_row_rule (casework, "also"))
     {
       const SafeguardCasePeriod *other = find_period (

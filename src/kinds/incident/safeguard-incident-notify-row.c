@@ -86,6 +86,20 @@ has_open_step (const SafeguardIncidentPlan *self, const char *group)
   return FALSE;
 }
 
+static gboolean
+has_open_item (const SafeguardIncidentPlan *self, const char *group)
+{
+  for (const char *const *id = safeguard_review_group (group); *id != NULL; id++)
+    {
+      SafeguardChecklistItem *item = safeguard_incident_find_item (self, *id);
+
+      if (item != NULL && safeguard_item_parts_is_open (safeguard_checklist_item_peek_parts (item)))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 void
 safeguard_incident_describe_notifying (const SafeguardIncidentPlan *self)
 {
@@ -113,7 +127,7 @@ safeguard_incident_describe_notifying (const SafeguardIncidentPlan *self)
                          NULL)
             : g_strdup (panel);
 
-  if (is_step)
+  if (is_step || has_open_item (self, "asks-to-notify"))
     safeguard_summary_add_row (&self->plan->answer, SAFEGUARD_HIDDEN_ROW ("notify"), text);
   else
     safeguard_summary_add_main_row (&self->plan->answer, "notify", text);

@@ -103,7 +103,7 @@ lead_before (const SafeguardIncidentPlan *self,
       &answer->headline,
       g_strconcat (parts->headline, " ", then, g_str_has_suffix (then, ".") ? "" : ".", NULL));
   safeguard_text_take (&answer->brief, g_strdup (parts->brief));
-  safeguard_text_take (&answer->why, safeguard_summary_cite (parts->why, parts->citations));
+  safeguard_summary_set_why (answer, parts->why, parts->citations);
   if (g_list_model_get_n_items (parts->citations) > 0)
     safeguard_summary_set_rule (answer, self->layers, parts->citations, NULL, NULL);
   self->plan->also_asked = duty;

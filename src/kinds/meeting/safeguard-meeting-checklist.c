@@ -342,6 +342,7 @@ add_meeting (SafeguardPlan *plan, const GPtrArray *events)
          .section = "Meeting",
          .state = is_vote_only ? SAFEGUARD_ITEM_STATE_NOT_NEEDED : SAFEGUARD_ITEM_STATE_DUE,
          .why = plan->answer.why,
+         .why_source = plan->answer.why_source,
          .ended_because = "The vote was held outside a meeting."};
 
   safeguard_meeting_add_step (plan, parts.id, NULL,

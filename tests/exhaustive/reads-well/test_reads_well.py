@@ -115,7 +115,8 @@ class ReadsWell(unittest.TestCase):
 
     def test_an_incident_says_whether_to_notify(self):
         for one in self.select(lambda one: one.kind == 'incident' and 'notification-sent' in one.items):
-            is_step = any(item.act == 'notification-sent' and item.state in OPEN for _, item in one.steps)
+            is_step = any((item.act == 'notification-sent' or item.id == 'contradicted-decision') and item.state in OPEN
+                          for _, item in one.steps)
             self.assertNotEqual(is_step, bool(one.rows.get('notify', {}).get('main')), one)
 
     def test_a_quorum_outlasts_its_headline(self):

@@ -13,10 +13,10 @@ const TAGS = {'overdue': ['Overdue', 'overdue'], 'met': ['Done on time', 'confir
 const small = text => element('span', {class: 'sg-small'}, text);
 
 /** @param {Clock} clock */
-function counted({no_limit: hasNoLimit, limit, started, opens, due}) {
+function counted({no_limit: hasNoLimit, fixed_date: isDate, limit, started, opens, due}) {
   if (hasNoLimit)
     return 'there is no fixed timescale';
-  return started && due && !opens && due >= started ? `${limit} after ${dayInWords(started)}` : limit;
+  return started && due && !opens && !isDate && due >= started ? `${limit} after ${dayInWords(started)}` : limit;
 }
 
 /** @param {Clock} clock */
