@@ -29,6 +29,7 @@ GPtrArray *
 safeguard_door_load_office (const SafeguardFileRequest *request,
                             GPtrArray *given,
                             gboolean for_report,
+                            GArray **nights,
                             GError **error)
 {
   g_autoptr (SafeguardIssueLog) log = safeguard_issue_log_new (TRUE);
@@ -52,6 +53,9 @@ safeguard_door_load_office (const SafeguardFileRequest *request,
       if (safeguard_walk_report_is_misnamed (&found, file->name))
         file->role = SAFEGUARD_OFFICE_FILE_MISNAMED;
     }
+  if (found.nights == NULL)
+    safeguard_office_files_find_nights (files, &found);
+  *nights = g_steal_pointer (&found.nights);
   safeguard_office_files_add_others (files, found.n_other_files);
   for (guint i = 0; unread != NULL && unread[i] != NULL; i++)
     safeguard_office_files_add (files, SAFEGUARD_OFFICE_FILE_UNREAD, NULL, NULL, unread[i], "");
@@ -60,6 +64,16 @@ safeguard_door_load_office (const SafeguardFileRequest *request,
 
   return safeguard_office_files_load (files, request->monitor, error) ? g_steal_pointer (&files)
                                                                       : NULL;
+}
+
+SafeguardDayNumber
+safeguard_door_find_sync_day (const SafeguardFileRequest *request, SafeguardDayNumber on)
+{
+  const char *text = safeguard_node_say (request->root, "today");
+  SafeguardMoment today;
+
+  return text != NULL && safeguard_moment_parse (text, NULL, &today, NULL) ? MIN (on, today.day)
+                                                                           : on;
 }
 
 static void
@@ -125,6 +139,8 @@ safeguard_door_find_office (const char *const *paths,
 
   g_autoptr (GPtrArray) files = safeguard_office_files_find (given, for_report);
   g_auto (SafeguardWalkReport) found = {NULL, 0};
+
+  safeguard_office_files_find_nights (files, &found);
 
   return write_files (files, &found);
 }

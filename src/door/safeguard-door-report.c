@@ -142,6 +142,7 @@ load_office (const SafeguardFileRequest *request,
              const Role *roles,
              const char *const *folders,
              char **mapping,
+             GArray **nights,
              GError **error)
 {
   g_autofree SafeguardInput **inputs = select_inputs (request, roles, FALSE);
@@ -163,7 +164,7 @@ load_office (const SafeguardFileRequest *request,
     }
   *mapping = safeguard_office_files_find_mapping (given);
 
-  return safeguard_door_load_office (request, given, TRUE, error);
+  return safeguard_door_load_office (request, given, TRUE, nights, error);
 }
 
 /* (transfer full) */
@@ -180,9 +181,12 @@ read_report (const SafeguardFileRequest *request,
       roles[i] = ROLE_RETURNS;
 
   g_autofree SafeguardInput **returns = select_inputs (request, roles, TRUE);
-  g_autoptr (GPtrArray) files = load_office (request, roles, folders, mapping, error);
+  g_autoptr (GArray) nights = NULL;
+  g_autoptr (GPtrArray) files = load_office (request, roles, folders, mapping, &nights, error);
 
   asked.returns = returns;
+  asked.nights = nights;
+  asked.sync_day = safeguard_door_find_sync_day (request, asked.today);
 
   return files != NULL ? safeguard_yearly_report_read (files, &asked, error) : NULL;
 }

@@ -306,15 +306,20 @@ read_records (Asked *self, const SafeguardFileRequest *request, GError **error)
     return FALSE;
 
   g_autoptr (GPtrArray) given = safeguard_office_files_new_for_inputs (request->inputs, error);
+  g_autoptr (GArray) nights = NULL;
   g_autoptr (GPtrArray) files
-      = given != NULL ? safeguard_door_load_office (request, given, FALSE, error) : NULL;
+      = given != NULL ? safeguard_door_load_office (request, given, FALSE, &nights, error) : NULL;
 
   if (files == NULL)
     return FALSE;
   self->mapping = safeguard_office_files_find_mapping (given);
   self->records = safeguard_office_files_read_records (files, FALSE, request->catalogue, error);
+  if (self->records == NULL)
+    return FALSE;
+  safeguard_year_records_mark_unsynced (self->records, nights,
+                                        safeguard_door_find_sync_day (request, self->year.on));
 
-  return self->records != NULL && safeguard_year_ask_records (&self->year, self->records, error);
+  return safeguard_year_ask_records (&self->year, self->records, error);
 }
 
 SafeguardResponse *

@@ -313,6 +313,35 @@ class Command(unittest.TestCase):
         self.assertEqual(pick(caseload.overdue, 'child', 'due', 'team', 'worker'),
                          [('c-1', '2026-08-03', 'Northfield', 'w-17')])
 
+    def test_a_caseload_says_that_its_folder_is_out_of_date(self):
+        self.sync(MONDAY, {'c-1': assessed_late('North')})
+        for day, is_stale in (TUESDAY, False), ('2026-11-11', True):
+            for given in self.cases, self.cases / 'c-1.json':
+                headline = safeguard.Caseload(given, year=day, today=day).answer['summary']['headline']
+                self.assertEqual(headline.startswith('OUT OF DATE'), is_stale, headline)
+        for given, options in (self.cases, ()), (self.cases / 'c-1.json', ('--overdue', '--csv')):
+            done = run('caseload', given, *options)
+            self.assertEqual((done.returncode, 'OUT OF DATE' in done.stdout), (1, True), done.stdout)
+
+    def test_the_year_and_the_report_say_that_their_folder_is_out_of_date(self):
+        def list_headlines():
+            texts = [run(*words, self.cases, '--area', 'rutland').stdout
+                     for words in [('year', '--on', TUESDAY), ('report', '--year', '2026-27'),
+                                   ('report', '--period', '2026-27 Q3')]]
+            return [*texts, safeguard.Year(self.cases, on=TUESDAY).answer['summary']['headline'],
+                    safeguard.Report(self.cases, year='2026-27').answer['summary']['headline']]
+
+        def sync_risks(count):
+            rows = ''.join(f'k-{n},r1,raised,2026-10-01,Too few staff\n' for n in range(count))
+            (self.top / 'rows.csv').write_text('record,id,type,at,what\n' + rows)
+            return run('sync', self.top / 'rows.csv', self.cases, '--area', 'rutland', '--kind', 'risk',
+                       '--live-from', LIVE_FROM, '--at', f'{MONDAY}T02:00').returncode
+
+        self.assertEqual(sync_risks(30), 0)
+        self.assertEqual([bool(text) and 'OUT OF DATE' not in text for text in list_headlines()], [True] * 5)
+        self.assertEqual(sync_risks(1), 1)
+        self.assertEqual([text.startswith('OUT OF DATE') for text in list_headlines()], [True] * 5)
+
     def test_wrong_options_are_rejected(self):
         self.sync(MONDAY, {'c-1': assessed_late('North')})
         for options in [('--by', 'worker'), ('--owner', 'police'), ('--output', self.top / 'a.csv'), ('--events',),

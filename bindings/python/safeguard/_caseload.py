@@ -78,6 +78,9 @@ class Caseload(Subject):
             read += [(str(one.name), read_found(one.file)) for one in inside]
             inputs += _paths(one.file for one in inside)
             keys['found'] = rest['found']
+        elif inputs:
+            # A file may be in a fed folder that is out of date.
+            keys['found'] = find_files('diary', name_files(map(os.fsdecode, inputs)))[1]['found']
         self._begin(read, inputs, door, keys)
 
     def __repr__(self) -> str:

@@ -177,6 +177,8 @@ write_unknown (const SafeguardCaseload *self, SafeguardJson *builder)
   g_autoptr (GPtrArray) unchecked = safeguard_caseload_list_unchecked (self);
   const SafeguardCaseConcerns *concerns = self->rows->concerns;
 
+  if (concerns != NULL && concerns->unsynced != NULL)
+    g_ptr_array_add (unknown, g_strdup ("the work in rows that have not been synced"));
   if (concerns != NULL && concerns->omissions.n_unreadable > 0)
     g_ptr_array_add (unknown, g_strdup ("the work in stored records that could not be read"));
   if (concerns != NULL && concerns->omissions.n_without_overlays > 0)

@@ -55,6 +55,7 @@ safeguard_caseload_add_omission_notes (SafeguardListing *notes, const SafeguardC
 
   SafeguardListOmissions all = rows->concerns->omissions;
 
+  safeguard_caseload_add_note (notes, "out-of-date", g_strdup (rows->concerns->unsynced));
   safeguard_caseload_add_note (
       notes, "unreadable",
       safeguard_list_omissions_describe ((SafeguardListOmissions){.n_unreadable = all.n_unreadable,

@@ -192,6 +192,7 @@ read_folder (SafeguardCaseRows *rows, const char *folder, GError **error)
       if (!safeguard_case_rows_add_record_file (
               rows, name, bytes, safeguard_walk_report_is_misnamed (&found, name), error))
         return FALSE;
+      safeguard_case_rows_find_nights (rows, paths->pdata[i]);
     }
 
   return paths->len > 0;
@@ -220,7 +221,11 @@ read_input (SafeguardCaseRows *rows, SafeguardInput *input, GError **error)
       g_autoptr (GBytes) bytes
           = safeguard_file_read_stream (source, stream, SAFEGUARD_EXTRACT_MAX_BYTES + 1, error);
 
-      return bytes != NULL && safeguard_case_rows_read_bytes (rows, name, bytes, error);
+      if (bytes == NULL || !safeguard_case_rows_read_bytes (rows, name, bytes, error))
+        return FALSE;
+      safeguard_case_rows_find_nights (rows, safeguard_input_get_path (input));
+
+      return TRUE;
     }
 
   gint64 size = safeguard_input_find_size (input);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "safeguard-folder-private.h"
 #include "safeguard-monitor-private.h"
 #include "safeguard-year-records-private.h"
 
@@ -52,6 +53,12 @@ void safeguard_office_files_add_others (GPtrArray *files, guint n_others);
  * @for_report also finds the written parts and other JSON files. No file is loaded. (transfer full)
  */
 GPtrArray *safeguard_office_files_find (const GPtrArray *given, gboolean for_report);
+/* Adds the last syncs of any fed folders that @files are in to @found. */
+void safeguard_office_files_find_nights (const GPtrArray *files, SafeguardWalkReport *found);
+/* Marks @records as incomplete if one of @nights, which may be NULL, is out of date on @day. */
+void safeguard_year_records_mark_unsynced (SafeguardYearRecords *records,
+                                           const GArray *nights,
+                                           SafeguardDayNumber day);
 /* The path that the mapping of @given has, or would have. NULL if no file has a path.
  * (transfer full) */
 char *safeguard_office_files_find_mapping (const GPtrArray *given);

@@ -5,6 +5,7 @@
 #include "safeguard-file-private.h"
 #include "safeguard-office-formats-private.h"
 #include "safeguard-office-report-files-private.h"
+#include "safeguard-out-of-date-private.h"
 #include "safeguard-workbook-private.h"
 
 #define START_BYTES 1024
@@ -153,6 +154,39 @@ safeguard_office_files_load (GPtrArray *files, SafeguardMonitor *monitor, GError
   return TRUE;
 }
 
+void
+safeguard_office_files_find_nights (const GPtrArray *files, SafeguardWalkReport *found)
+{
+  for (guint i = 0; i < files->len; i++)
+    {
+      const SafeguardOfficeFile *file = files->pdata[i];
+
+      if (file->path != NULL && safeguard_office_is_json (file->path))
+        safeguard_walk_report_add_nights (found, file->path);
+    }
+}
+
+void
+safeguard_year_records_mark_unsynced (SafeguardYearRecords *records,
+                                      const GArray *nights,
+                                      SafeguardDayNumber day)
+{
+  g_auto (SafeguardUnsynced) unsynced = safeguard_unsynced_find (nights, day);
+  g_autofree char *sentences = safeguard_unsynced_describe (&unsynced);
+
+  if (sentences == NULL)
+    return;
+
+  g_autofree char *text = g_strconcat (
+      sentences,
+      unsynced.n_in_danger > 0
+          ? " Those rows report immediate danger. Call 999 if a child is in danger now."
+          : NULL,
+      NULL);
+
+  records->unsynced = g_string_chunk_insert (records->texts, text);
+}
+
 SafeguardYearRecords *
 safeguard_year_records_read_inputs (SafeguardInput *const *inputs,
                                     SafeguardCatalogue *catalogue,
@@ -161,8 +195,17 @@ safeguard_year_records_read_inputs (SafeguardInput *const *inputs,
 {
   g_autoptr (GPtrArray) given = safeguard_office_files_new_for_inputs (inputs, error);
   g_autoptr (GPtrArray) files = given != NULL ? safeguard_office_files_find (given, FALSE) : NULL;
+  SafeguardYearRecords *records
+      = files != NULL && safeguard_office_files_load (files, monitor, error)
+            ? safeguard_office_files_read_records (files, FALSE, catalogue, error)
+            : NULL;
+  g_auto (SafeguardWalkReport) found = {};
 
-  return files != NULL && safeguard_office_files_load (files, monitor, error)
-             ? safeguard_office_files_read_records (files, FALSE, catalogue, error)
-             : NULL;
+  if (records == NULL)
+    return NULL;
+  safeguard_office_files_find_nights (files, &found);
+  safeguard_year_records_mark_unsynced (records, found.nights,
+                                        safeguard_moment_from_instant (g_get_real_time ()).day);
+
+  return records;
 }

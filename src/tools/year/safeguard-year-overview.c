@@ -189,6 +189,8 @@ safeguard_year_write_overview (const SafeguardYearAsked *asked, SafeguardJson *b
 
   safeguard_year_report_dangers (asked, dangers, alerts);
   add_incidents (asked, alerts);
+  if (asked->records->unsynced != NULL)
+    g_ptr_array_insert (alerts, 0, g_strdup (asked->records->unsynced));
   safeguard_year_add_hidden_items (asked->records, caveats);
 
   gboolean is_all_read = caveats->len == n_omissions;
