@@ -277,6 +277,13 @@ class WrongPupil(unittest.TestCase):
         record.add('note', text=HIT)
         self.assertIn('refer', tasks(record))
 
+    def test_an_unconfirmed_note_leaves_only_an_earlier_entrys_work(self):
+        for day, expected in ('2027-01-27', set()), ('2027-01-26', {'find-out'}):
+            record = create('concern')
+            record.add('facts', at=day, record_keeper='teacher', age=9)
+            record.retract(record.add('note', at='2027-01-27', text=self.WORDS), 'Wrong pupil')
+            self.assertEqual(tasks(record), expected)
+
     def test_any_other_report_keeps_its_work(self):
         for entry in (('facts', {'neglect': 'yes'}), ('facts', {'immediate-danger': 'unknown'}),
                       ('note', {'text': 'She was late.'}), ('referral-received', {})):

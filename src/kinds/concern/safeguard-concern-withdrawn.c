@@ -3,6 +3,7 @@
 
 #include "safeguard-concern-file-private.h"
 #include "safeguard-history-index-private.h"
+#include "safeguard-note-review-private.h"
 #include "safeguard-plain-notes-private.h"
 #include "safeguard-ruling-sources-private.h"
 #include "safeguard-summary-notices-private.h"
@@ -37,6 +38,32 @@ reports_something (const SafeguardWorry *worry)
          || worry->details.is_unclear || safeguard_worry_is (worry, SAFEGUARD_REPORT_UNCHECKED);
 }
 
+/* Whether somebody has answered for the note's facts since it was withdrawn. */
+static gboolean
+is_reviewed_since (SafeguardHistory *history, const SafeguardRetraction *note)
+{
+  const GPtrArray *versions = safeguard_history_get_versions (history);
+
+  for (guint i = note->n_versions; i < versions->len; i++)
+    if (g_strcmp0 (safeguard_note_review_get_note (versions->pdata[i]),
+                   safeguard_event_get_id (note->event))
+        == 0)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* A record with an earlier date may have had a reason of its own. */
+static gboolean
+began_before (const SafeguardConcernFile *file, SafeguardEvent *note)
+{
+  for (guint i = 0; i < file->n_entries; i++)
+    if (file->entries[i].entry.at.day < safeguard_event_get_day_number (note))
+      return TRUE;
+
+  return FALSE;
+}
+
 static gboolean
 is_withdrawn (const SafeguardConcernFile *file)
 {
@@ -46,7 +73,9 @@ is_withdrawn (const SafeguardConcernFile *file)
   while ((one = safeguard_history_get_retraction (file->result->context.history, n++)) != NULL
          && !safeguard_event_is_note (one->event))
     continue;
-  if (one == NULL)
+  if (one == NULL
+      || (began_before (file, one->event)
+          && !is_reviewed_since (file->result->context.history, one)))
     return FALSE;
   for (guint i = 0; i < file->n_entries; i++)
     if (!came_with_note (&file->entries[i], one->event, one->n_versions))
