@@ -47,7 +47,7 @@ test('a dispute names the task that each date is for, and has a button for a tas
   const record = RECORDS.find(({kind}) => kind === 'dispute');
   const page = await openRecords(await pages.open(), [record]);
   const open = (await evaluate(pages, record)).checklist.filter(({state}) => state === 'due');
-  assert.ok((await page.innerText('.sg-stages__task:has(strong)')).startsWith(open.find(({due}) => due).name));
+  assert.ok((await page.innerText('.sg-stages__task:has-text("Suggested date")')).startsWith(open.find(({due}) => due).name));
 
   const task = open.find(({act}) => act === 'step-done');
   await press(page, `Record: ${task.name}`);
