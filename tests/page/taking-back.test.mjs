@@ -59,7 +59,7 @@ task('removing a confirmed note asks about its confirmation and its form', () =>
   await page.getByLabel(/significant harm/).check();
   await send(page, 'Update the record');
   await check('taken-back-done');
-  assert.deepEqual((await openTasks(page)).map(({id}) => id), ['find-out@e1']);
+  assert.deepEqual((await openTasks(page)).map(({id}) => id), []);
 });
 
 test('"Not now" keeps the steps, and leaves a task that asks again', async () => {
