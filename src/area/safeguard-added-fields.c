@@ -14,7 +14,7 @@ static const GPtrArray *
 peek_additions (const SafeguardKind *kind, SafeguardPolicy *policy)
 {
   /* Concerns and incidents get their fields from other sections. */
-  if (kind->needs_review != NULL)
+  if (kind->is_case)
     return NULL;
   if (g_object_get_qdata (G_OBJECT (policy), additions_quark ()) == NULL)
     {

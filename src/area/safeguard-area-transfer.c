@@ -259,13 +259,11 @@ check_request (SafeguardArea *area,
                const SafeguardNode *fields,
                GError **error)
 {
-  if (!g_str_equal (record->kind->name, "concern"))
+  if (!record->kind->can_transfer)
     return safeguard_field_error_with_remedy (
         error, SAFEGUARD_ERROR_UNKNOWN_KIND, "kind",
-        g_str_equal (record->kind->name, "incident") ? "Add the event 'council-involved' instead."
-        : g_str_equal (record->kind->name, "dispute")
-            ? "Resolve it where it was raised, and transfer the child's concern."
-            : "Create a new record in the other area.",
+        record->kind->instead_of_transfer != NULL ? record->kind->instead_of_transfer
+                                                  : "Create a new record in the other area.",
         "only a concern can be transferred. This %s record stays in its own area",
         record->kind->name);
   if (g_str_equal (safeguard_area_get_id (area), safeguard_area_get_id (record->area)))

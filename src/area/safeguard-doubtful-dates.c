@@ -92,8 +92,7 @@ list_doubts (SafeguardResult *result)
 
   if (result->entries == NULL)
     return doubts;
-  /* Last year's payments and meetings are often entered beside this year's. */
-  if (!g_strv_contains ((const char *const[]){"fund", "partnership", NULL}, result->kind->name))
+  if (!result->kind->mixes_years)
     find_last_years_dates (result, doubts);
   if (result->kind->has_agenda)
     find_actions_due_before_meeting (result, doubts);

@@ -16,7 +16,7 @@ safeguard_plain_notes_include (const SafeguardKind *kind,
                                const SafeguardContext *context,
                                const char *type)
 {
-  if (kind->needs_review != NULL || !g_str_equal (type, SAFEGUARD_EVENT_NOTE))
+  if (kind->is_case || !g_str_equal (type, SAFEGUARD_EVENT_NOTE))
     return FALSE;
 
   /* A pack may have an act with this id. */

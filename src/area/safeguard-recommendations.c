@@ -34,17 +34,9 @@ get_text (SafeguardEvent *event, const char *field)
 /* --- events */
 
 static gboolean
-is_for_kind (const SafeguardKind *kind)
-{
-  static const char *const kinds[] = {"incident", "audit", "process", "partnership", NULL};
-
-  return g_strv_contains (kinds, kind->name);
-}
-
-static gboolean
 can_name_one (const SafeguardKind *kind)
 {
-  return kind->has_agenda || is_for_kind (kind);
+  return kind->has_agenda || kind->has_recommendations;
 }
 
 /* Whether a pack gives this record an event with @type as its id or as another name. */
@@ -71,7 +63,8 @@ safeguard_recommendations_include (const SafeguardKind *kind,
                                    const SafeguardContext *context,
                                    const char *type)
 {
-  if ((!g_str_equal (type, RECEIVED) && !g_str_equal (type, ANSWERED)) || !is_for_kind (kind))
+  if ((!g_str_equal (type, RECEIVED) && !g_str_equal (type, ANSWERED))
+      || !kind->has_recommendations)
     return FALSE;
 
   return !is_from_pack (kind, context, RECEIVED) && !is_from_pack (kind, context, ANSWERED);
@@ -80,7 +73,7 @@ safeguard_recommendations_include (const SafeguardKind *kind,
 void
 safeguard_recommendations_add_types (const SafeguardKind *kind, GStrvBuilder *out)
 {
-  if (!is_for_kind (kind))
+  if (!kind->has_recommendations)
     return;
   g_strv_builder_add (out, RECEIVED);
   g_strv_builder_add (out, ANSWERED);
@@ -288,7 +281,7 @@ safeguard_recommendations_read (SafeguardResult *result)
   select_events (safeguard_history_get_events (context->history), events);
   select_events (context->action_events, events);
   if (events->len == 0
-      || (is_for_kind (result->kind)
+      || (result->kind->has_recommendations
           && !safeguard_recommendations_include (result->kind, context, RECEIVED)))
     return;
 

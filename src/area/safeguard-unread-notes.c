@@ -50,7 +50,7 @@ safeguard_unread_notes_check (SafeguardAreaRecord *record,
                               const GPtrArray *events,
                               GError **error)
 {
-  if (g_str_equal (record->kind->name, "fund") || !has_too_many (events)
+  if (record->kind->has_no_note_limit || !has_too_many (events)
       || !safeguard_text_reading_is_on (policy))
     return TRUE;
   safeguard_field_error_with_remedy (

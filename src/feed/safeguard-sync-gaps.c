@@ -95,7 +95,7 @@ check_names (const SafeguardCaseworkRules *rules,
 static gboolean
 check (const SafeguardSync *self, const char *not_held, const char *held, GError **error)
 {
-  if (self->record->kind != &safeguard_kind_concern)
+  if (!self->record->kind->can_be_fed_in_part)
     return safeguard_field_error_with_remedy (
         error, SAFEGUARD_ERROR_UNKNOWN_KEY, SAFEGUARD_FIELD_NOT_HELD,
         "Leave it out for this kind of record.", "only a concern can have 'not-held'");

@@ -179,6 +179,7 @@ add_tables (const SafeguardContext *context, SafeguardResult *result, GPtrArray 
 
 const SafeguardKind safeguard_kind_audit = {
     .name = "audit",
+    .has_recommendations = TRUE,
     .max_events = MAX_EVENTS,
     .find_day = find_day,
     .describe = safeguard_audit_describe,

@@ -229,6 +229,8 @@ can_stall (SafeguardResult *result, const SafeguardItemParts *task)
 
 const SafeguardKind safeguard_kind_fund = {
     .name = "fund",
+    .mixes_years = TRUE,
+    .has_no_note_limit = TRUE,
     .max_events = SAFEGUARD_FUND_MAX_EVENTS,
     .planned_type = "due",
     .ignores_order_in_day = TRUE,

@@ -689,6 +689,8 @@ add_tables (const SafeguardContext *context, SafeguardResult *result, GPtrArray 
 
 const SafeguardKind safeguard_kind_partnership = {
     .name = "partnership",
+    .has_recommendations = TRUE,
+    .mixes_years = TRUE,
     .max_events = SAFEGUARD_CASE_MAX_EVENTS,
     .takes_earlier_rules = TRUE,
     .describe = describe,
