@@ -617,8 +617,8 @@ namespace Safeguard
             internal static IntPtr Caseload(long door, byte[] request, IntPtr data, long[] sizes, Watch watch)
             {
                 return IsNamed
-                    ? Named.safeguard_plain_caseload(door, request, data, sizes, sizes.Length, watch, IntPtr.Zero)
-                    : Numbered.safeguard_plain_caseload(door, request, data, sizes, sizes.Length, watch, IntPtr.Zero);
+                    ? Named.safeguard_plain_answer_files(door, request, data, sizes, sizes.Length, watch, IntPtr.Zero)
+                    : Numbered.safeguard_plain_answer_files(door, request, data, sizes, sizes.Length, watch, IntPtr.Zero);
             }
 
             internal static void Free(IntPtr answer)
@@ -659,7 +659,7 @@ namespace Safeguard
             internal static extern IntPtr safeguard_plain_answer(long door, byte[] request);
 
             [DllImport(Library, CallingConvention = CallingConvention.Cdecl)]
-            internal static extern IntPtr safeguard_plain_caseload(long door, byte[] request, IntPtr data, long[] sizes,
+            internal static extern IntPtr safeguard_plain_answer_files(long door, byte[] request, IntPtr data, long[] sizes,
                                                                    int files, Watch watch, IntPtr user);
 
             [DllImport(Library, CallingConvention = CallingConvention.Cdecl)]
@@ -686,7 +686,7 @@ namespace Safeguard
             internal static extern IntPtr safeguard_plain_answer(long door, byte[] request);
 
             [DllImport(Library, CallingConvention = CallingConvention.Cdecl)]
-            internal static extern IntPtr safeguard_plain_caseload(long door, byte[] request, IntPtr data, long[] sizes,
+            internal static extern IntPtr safeguard_plain_answer_files(long door, byte[] request, IntPtr data, long[] sizes,
                                                                    int files, Watch watch, IntPtr user);
 
             [DllImport(Library, CallingConvention = CallingConvention.Cdecl)]

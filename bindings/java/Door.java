@@ -84,7 +84,7 @@ public final class Door implements AutoCloseable {
 
         Pointer safeguard_plain_answer(long door, byte[] request);
 
-        Pointer safeguard_plain_caseload(long door, byte[] request, Pointer data, long[] sizes, int files, Watch watch,
+        Pointer safeguard_plain_answer_files(long door, byte[] request, Pointer data, long[] sizes, int files, Watch watch,
             Pointer user);
 
         Pointer safeguard_plain_answer_files(long door, byte[] request, byte[] data, long[] sizes, int files, Watch watch,
@@ -149,7 +149,7 @@ public final class Door implements AutoCloseable {
                 data.write(at, file, 0, file.length);
                 at += file.length;
             }
-            return take(PLAIN.safeguard_plain_caseload(number, request == null ? null : bytes(request), data, sizes,
+            return take(PLAIN.safeguard_plain_answer_files(number, request == null ? null : bytes(request), data, sizes,
                 sizes.length, watch, null));
         } finally {
             data.letGo();

@@ -157,19 +157,17 @@ def _steps(steps: Any) -> str:
 def page_of(ruling: Any) -> str:
     """The first screen as everybody sees it, then the clocks, and why behind a click."""
     summary = ruling.summary
-    # A summary pickled by 1.2 has neither.
-    row_names, rule = getattr(summary, 'row_names', ()), getattr(summary, 'rule', None)
+    row_names, rule = summary.row_names, summary.rule
     written = json.loads(ruling.to_json()).get('summary', {})
     hidden = {row['name'] for row in written.get('rows', ()) if row.get('hidden')}
     row_names = [name for name in row_names if name not in hidden]
-    # A summary pickled by 1.3 does not group its notices or steps.
-    steps, caveat = getattr(summary, 'shown_steps', summary.steps), getattr(summary, 'caveat', None)
+    steps, caveat = summary.shown_steps, summary.caveat
     n_hidden = len(summary.steps) - len(steps) + written.get('other_tasks', 0)
     asked = [question.ask for question in summary.questions if question.ask]
     parts = [_picture(ruling), f'<p><strong>{_line(summary.headline)}</strong></p>',
-             _list(getattr(summary, 'safety_notices', summary.notices)), _steps(steps),
+             _list(summary.safety_notices), _steps(steps),
              f'<p>And {n_hidden} more on the checklist.</p>' if n_hidden else '',
-             _list(getattr(summary, 'other_notices', [])),
+             _list(summary.other_notices),
              *(f'<p>{_line(name.capitalize())}: {_line(summary.get_row(name))}</p>' for name in row_names),
              f'<p>{_line(summary.family)}</p>' if summary.family else '',
              f'<p><em>{_line(summary.why)}</em></p>' if summary.why else '',
