@@ -753,9 +753,9 @@ test_returns_are_due (void)
       g_autofree char *calendar = write_calendar (record, "2026-12-22");
 
       /* A school can be named after the child. */
-      g_assert_nonnull (strstr (calendar, "20261222\r\nSUMMARY:Report"));
+      g_assert_nonnull (strstr (calendar, "20261222\r\nSUMMARY:Send information"));
       g_assert_null (strstr (calendar, "Elm Academy"));
-      g_assert_nonnull (strstr (calendar, "SUMMARY:Done: Report"));
+      g_assert_nonnull (strstr (calendar, "SUMMARY:Done: Send"));
     }
 }
 

@@ -313,9 +313,9 @@ class SignOff(unittest.TestCase):
 
 
 class Pause(unittest.TestCase):
-    def test_its_notice_names_the_event_for_an_agreed_date(self):
+    def test_its_notice_says_what_to_record_for_an_agreed_date(self):
         notices = result(BEGUN + [('2025-01-28', 'paused')], '2025-01-29').summary.notices
-        self.assertEqual(['redated' in notice for notice in notices if 'pause' in notice], [True])
+        self.assertEqual(['record the new due date' in notice for notice in notices if 'pause' in notice], [True])
 
 
 if __name__ == '__main__':
