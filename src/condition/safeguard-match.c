@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-/* The hot path. Nothing here allocates, and nothing but the match is written. */
+/* The hot path. Once the table is filled, nothing here allocates, and only the match is written. */
 
 /* ORs into @into what the flags in @flags decide, a group of @step flags at a time. @n_words and
  * @step are constants wherever this is inlined with them, and the inner loops unroll. */

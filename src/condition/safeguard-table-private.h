@@ -7,7 +7,7 @@
 #include <safeguard/safeguard.h>
 
 /* A decision table, compiled: rows, each with a condition, and how to pick among those that fire.
- * Immutable and shared between threads; nothing is allocated while it is matched.
+ * Immutable and shared between threads; nothing is allocated after its first match.
  *
  * Evaluation is exact and three-valued. A row is *yes* if it fires however the unknown facts turn
  * out, *no* if it cannot fire, and otherwise open. */
