@@ -47,6 +47,30 @@ is_typo (const char *one, const char *other)
          || (strlen (shorter) >= MIN_LENGTH_FOR_WRONG_LETTER && g_str_equal (a + 1, b + 1));
 }
 
+/* The words in lower case. GLib's function is ten times slower, because it normalises each word.
+ * (transfer full) */
+static char **
+list_words (const char *text)
+{
+  if (!g_str_is_ascii (text))
+    return g_str_tokenize_and_fold (text, NULL, NULL);
+
+  GPtrArray *words = g_ptr_array_new ();
+
+  for (const char *end = text; *text != '\0'; text = end)
+    {
+      while (g_ascii_isalnum (*end))
+        end++;
+      if (end > text)
+        g_ptr_array_add (words, g_ascii_strdown (text, end - text));
+      else
+        end++;
+    }
+  g_ptr_array_add (words, NULL);
+
+  return (char **)g_ptr_array_free (words, FALSE);
+}
+
 /* Whether two texts differ only in their spelling, and in words that add no fact. The reader can
  * miss what any other word adds, such as another abuser. */
 static gboolean
@@ -57,8 +81,8 @@ is_small_edit (const char *one, const char *other)
   if (one == NULL || other == NULL)
     return FALSE;
 
-  g_auto (GStrv) old = g_str_tokenize_and_fold (one, NULL, NULL);
-  g_auto (GStrv) new = g_str_tokenize_and_fold (other, NULL, NULL);
+  g_auto (GStrv) old = list_words (one);
+  g_auto (GStrv) new = list_words (other);
 
   for (char **a = old, **b = new; *a != NULL || *b != NULL;)
     if (*a != NULL && *b != NULL && (g_str_equal (*a, *b) || is_typo (*a, *b)))
