@@ -26,6 +26,9 @@ timescales:
   assessment: {name: Assessment, limit: 20 working days, starts: referral-received, met-by: assessment-completed,
                holder: local-authority, cite: {document: ours, page: "1"}}
 '''
+DAY_OFF = OVERLAY[:OVERLAY.index('timescales:')] + '''calendar:
+  one-offs: {closed: {date: %s, bank-holiday: %s, name: A day off, cite: {document: ours, page: "1"}}}
+'''
 
 
 def evaluate(area):
@@ -39,9 +42,13 @@ def evaluate(area):
     return [json.loads(result.to_json()), list(record.list_event_types())], due
 
 
+def open_area(name, options):
+    return safeguard.Area.open(name, **{'now': NOW, **options})
+
+
 def evaluate_together(choices):
     """Also checks that the rules outlive the area that compiled them."""
-    areas = [safeguard.Area.open(name, **{'now': NOW, **options}) for name, options in choices]
+    areas = [open_area(*choice) for choice in choices]
     answers = [evaluate(area) for area in areas]
     del areas[0]
     gc.collect()
@@ -78,6 +85,33 @@ class SharedCaseworkTest(unittest.TestCase):
         # 45 and 20 working days after Monday 2 November.
         self.assertEqual([one['assessment'] for one in (usual, ours, other)],
                          ['2027-01-07', '2026-11-30', '2027-01-07'])
+
+    def test_calendars_share_only_the_same_working_days(self):
+        days = [('2026-11-05', 'true'), ('2026-11-05', 'false'), ('2026-11-07', 'false'), ('2026-11-12', 'true')]
+        with tempfile.TemporaryDirectory() as folder:
+            paths = [pathlib.Path(folder, f'{number}.yaml') for number in range(len(days))]
+            for path, day in zip(paths, days):
+                path.write_text(DAY_OFF % day)
+            doors = [safeguard.Door(), *map(safeguard.Door, paths)]
+        # Two working days after Wednesday 4 November.
+        self.assertEqual([door.working_days('2026-11-04', 2, policy='rutland').day for door in doors * 2],
+                         [6, 9, 9, 6, 6] * 2)
+
+    def test_a_partnership_on_dates_in_any_order(self):
+        def evaluate_partnership(area, at):
+            record = area.create('partnership', 'p-1')
+            record.add('opened', at='2026-04-01')
+            return record.evaluate(at).to_json()
+
+        dates = ['2026-06-01', '2027-06-01', '2026-12-01', '2026-06-01', '2027-02-01']
+        with tempfile.TemporaryDirectory() as folder:
+            # With a pack of its own, each area compiles its own rules.
+            path = pathlib.Path(folder, 'ours.yaml')
+            path.write_text(OVERLAY)
+            area = open_area('leeds', {'packs': path})
+            together = [evaluate_partnership(area, at) for at in dates]
+            alone = [evaluate_partnership(open_area('leeds', {'packs': path}), at) for at in dates]
+        self.assertTrue(together == alone)
 
     def test_pinned_packs(self):
         self.check(('rutland', {}), ('rutland', {'packs_version': OLD_PACKS}), ('kent', {'packs_version': OLD_PACKS}))

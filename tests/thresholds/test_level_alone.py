@@ -93,6 +93,11 @@ class LevelAloneTest(unittest.TestCase):
                         find(present + danger, **options)
                     self.assertEqual((caught.exception.code, caught.exception.danger is not None), (code, bool(danger)))
 
+    def test_an_error_says_which_fact_is_wrong(self):
+        with self.assertRaises(safeguard.Error) as caught:
+            open_area('rutland').find_level(['abuse', 'xyzzy'])
+        self.assertEqual(caught.exception.path, 'input.present[1]')
+
     def test_the_only_advice_is_to_call_999(self):
         calm, urgent = (safeguard.ask('level', policy='rutland', now=NOW, input={'present': [fact]})['summary']
                         for fact in ('significant-harm', 'immediate-danger'))
