@@ -215,7 +215,7 @@ class MappingTest(TablesTest):
         self.add('cp_plans', '56,17,001007,,,N')
         self.add('cp_plans', '57,17,001007,1900-01-01,,N')
         self.assertLess({'ssd_cp_plans.csv, line 4', 'ssd_cp_plans.csv, line 5'},
-                        {query['place'] for query in self.load()['queries']})
+                        {query['place'] for query in self.load(status=1)['queries']})
 
     def test_unreadable_start_is_not_lost(self):
         self.load()
@@ -225,6 +225,132 @@ class MappingTest(TablesTest):
                       [(one['record'], one['row'], one['outcome']) for one in report['problems']])
         self.assertIn('ssd_cp_plans.csv, line 2', [query['place'] for query in report['queries']])
         self.assertIn(('001001', 'first-review-conference'), self.list_work(TUESDAY))
+
+
+class OpenWorkTest(TablesTest):
+    """A mistake in the tables must not take a child off their team's list."""
+
+    def list_rejected(self, report):
+        return {(one['record'], one['row']) for one in report['problems'] if one['outcome'] == 'rejected'}
+
+    def list_teams(self):
+        _, out, _ = self.run_command('show', 'cases', '--by', 'team', '--at', f'{MONDAY}T08:00', '--csv')
+        return {(row['Record'], row['Team']) for row in csv.DictReader(io.StringIO(out.lstrip('\ufeff')))}
+
+    def test_missing_child_with_a_mistyped_start(self):
+        self.load()
+        for start in '2062-11-07', '2026-11-17', '1926-11-07', '':
+            with self.subTest(start=start):
+                self.set('missing', '66', 'start_date', start)
+                self.assertIn(('001004', 'missing-undated'), self.list_rejected(self.load(at=TUESDAY, status=1)))
+                self.assertIn(('001004', 'report-missing'), self.list_work(TUESDAY))
+
+    def test_first_load_names_a_child_whose_work_has_no_start(self):
+        self.add('missing', '67,001007,,Missing,,,')
+        self.add('person', '001008,2018-02-02,,')
+        self.add('cp_plans', '56,,001008,2062-10-01,,N')
+        self.add('involvements', '76,001008,,103,CW,3,2026-10-01,')
+        self.assertEqual(self.list_rejected(self.load(status=1)),
+                         {('001007', 'missing-undated'), ('001008', 'plan-undated')})
+        self.assertLess({('001007', 'Safeguarding North'), ('001008', 'Children in Care')}, self.list_teams())
+
+    def test_booked_or_finished_work_is_not_rejected(self):
+        self.add('cin_plans', '35,13,001003,2026-11-23,')
+        self.add('cin_plans', '36,16,001006,,2026-03-02')
+        self.assertEqual(self.load()['problems'], [])
+        self.assertEqual(self.list_work(), SAMPLE_WORK)
+
+    def test_police_protection_with_a_mistyped_start(self):
+        self.add('legal_status', '66,001003,L1,2026-11-08,')
+        self.load()
+        work = self.list_work(TUESDAY)
+        for start in '31/11/2026', '2062-11-08', '':
+            with self.subTest(start=start):
+                self.set('legal_status', '66', 'start_date', start)
+                self.assertIn(('001003', 'emergency-undated'), self.list_rejected(self.load(at=TUESDAY, status=1)))
+                self.assertIn('emergency-2026-11-08', self.list_types('001003'))
+                self.assertLessEqual(work, self.list_work(TUESDAY))
+
+    def test_unreadable_review_and_visit_are_kept(self):
+        self.load()
+        self.set('cp_reviews', '53', 'date', '31/11/2026')
+        self.set('cin_visits', '33', 'date', '31/11/2026')
+        self.assertEqual(self.load(at=TUESDAY, status=1)['retracted'], 0)
+        self.assertIn('review-2026-10-08', self.list_types('001002'))
+        self.assertIn('visit-2026-10-28', self.list_types('001007'))
+
+    def test_open_row_that_loses_its_child(self):
+        self.add('missing', '67,001007,2026-11-08,Missing,,,')
+        self.add('legal_status', '68,001003,L1,2026-11-08,')
+        self.add('s47_enquiry', '69,,001007,2026-11-02,,N,')
+        self.add('cp_plans', '70,,001003,2026-11-02,,N')
+        self.load()
+        good = json.dumps(self.tables)
+        for table, key, child, row in [('missing', '67', '001007', 'missing-2026-11-08'),
+                                       ('legal_status', '68', '001003', 'emergency-2026-11-08'),
+                                       ('s47_enquiry', '69', '001007', 'enquiry-2026-11-02'),
+                                       ('cp_plans', '70', '001003', 'plan-2026-11-02'),
+                                       ('cla_episodes', '61', '001004', 'care-2026-06-01')]:
+            with self.subTest(table=table):
+                self.tables = json.loads(good)
+                self.set(table, key, 'person_id', '')
+                self.assertIn((None, f'ssd_{table}.csv, line {len(self.tables[table])}'),
+                              self.list_rejected(self.load(at=TUESDAY, status=1)))
+                self.assertIn(row, self.list_types(child))
+                self.assertIn(('001007', 'report-missing'), self.list_work(TUESDAY))
+
+    def test_finished_row_without_a_child_allows_deletions(self):
+        self.load()
+        self.add('missing', '67,,2025-01-06,Missing,2025-01-07,Y,Y')
+        self.add('missing', '68,,2026-11-08,Away,,,')
+        self.delete('001001')
+        self.assertEqual(self.load(at=TUESDAY)['deleted'], ['001001'])
+
+    def test_enquiries_from_one_date(self):
+        self.add('s47_enquiry', '45,17,001007,2026-10-01,2026-10-05,Y,No further action')
+        self.add('s47_enquiry', '46,17,001007,2026-10-01,,N,')
+        self.load()
+        self.assertNotIn('enquiry-end-2026-10-01', self.list_types('001007'))
+        self.assertIn('001007', dict(self.list_work()))
+        self.set('s47_enquiry', '46', 'end_date', '2026-10-08')
+        self.set('s47_enquiry', '46', 'json', 'Conference')
+        self.set('s47_enquiry', '45', 'end_date', '2026-10-12')
+        self.load(at=TUESDAY)
+        end = self.read_rows('001007')['enquiry-end-2026-10-01']
+        self.assertEqual(end['at'], '2026-10-12')
+        self.assertIn(end['conference'], ('yes', True))
+
+    def test_empty_table_holds_a_first_load(self):
+        names = 'cp_plans', 'cla_episodes', 's47_enquiry', 'cin_assessments', 'involvements'
+        for name in *names, 'cla_reviews':
+            del self.tables[name][1:]
+        report = self.load_held(at=MONDAY)
+        self.assertEqual({one['problem'].split()[0] for one in report['held'] if one['why'] == 'table-empty'},
+                         {f'ssd_{name}' for name in names})
+        self.assertEqual(self.load('--accept', report['accept'])['created'], 7)
+        self.add('cin_visits', f'35,001007,{MONDAY},Y')
+        self.assertEqual(self.load(at=TUESDAY)['changed'], 1)
+
+    def test_old_referral_with_a_worker(self):
+        for key, (child, birth) in enumerate([('001008', '2015-01-01'), ('001009', '2015-01-01'),
+                                              ('001010', '2003-01-01')], 80):
+            self.add('person', f'{child},{birth},,')
+            self.add('cin_episodes', f'{key},{child},2019-03-04,Assessment,N,,,1')
+            self.add('cin_visits', f'{key},{child},2026-01-12,Y')
+            self.add('involvements', f'{key},{child},{key},101,CW,2,2019-03-04,{"2020-01-06" * (key == 81)}')
+        self.load()
+        self.assertEqual({child for child, _ in self.list_work() - SAMPLE_WORK}, {'001008'})
+        self.assertIn(('001008', 'Safeguarding North'), self.list_teams())
+
+    def test_closure_does_not_decide_a_contact(self):
+        self.add('contacts', '3,001007,2026-11-03,')
+        self.set('cin_plans', '31', 'end_date', '2026-11-05')
+        self.set('cin_episodes', '17', 'close_date', '2026-11-05')
+        self.assertIn('001007', [query['record'] for query in self.load()['queries']])
+        self.assertEqual(self.list_work() - SAMPLE_WORK, {('001007', 'contact-decision')})
+        self.set('contacts', '3', 'json', 'No further action')
+        self.load(at=TUESDAY)
+        self.assertNotIn('001007', dict(self.list_work(TUESDAY)))
 
 
 class MosaicTest(TablesTest):

@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "safeguard-case-codes-private.h"
 #include "safeguard-case-dataset-private.h"
 #include "safeguard-case-stacked-private.h"
 #include "safeguard-case-unsupported-private.h"
@@ -554,6 +555,75 @@ count_for_history (SafeguardHistoryTable *table,
   return !table->is_cut;
 }
 
+/* The value of a field that is a code or an answer, or 0. It reports no error. */
+static guint
+peek_code (const SafeguardCaseRows *self,
+           const Columns *columns,
+           const SafeguardExtractRow *row,
+           SafeguardCaseField field)
+{
+  int column = find_column (columns, field);
+  SafeguardCaseFrame frame;
+
+  if (column < 0)
+    return 0;
+
+  SafeguardCell cell = safeguard_cell_read (safeguard_extract_field (row, (guint)column));
+
+  safeguard_case_frame_clear (&frame);
+
+  return set_field (self, &frame, field, &cell, FALSE) ? safeguard_case_frame_get (&frame, field)
+                                                       : 0;
+}
+
+/* The column for the end of the row's referral, enquiry, plan, care, missing episode or emergency
+ * protection. Returns -1 for any other row. */
+static int
+find_end_column (const SafeguardCaseRows *self,
+                 const Columns *columns,
+                 const SafeguardExtractRow *row)
+{
+  static const SafeguardCaseField ends[]
+      = {SAFEGUARD_CASE_FIELD_CLOSURE, SAFEGUARD_CASE_FIELD_NEED_PLAN_ENDED,
+         SAFEGUARD_CASE_FIELD_PLAN_ENDED, SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED,
+         SAFEGUARD_CASE_FIELD_MISSING_ENDED};
+  const SafeguardDatasetTable *table = columns->dataset;
+  int column = -1;
+
+  if (peek_code (self, columns, row, SAFEGUARD_CASE_FIELD_NO_FURTHER_ACTION) != 0
+      || peek_code (self, columns, row, SAFEGUARD_CASE_FIELD_MISSING_TYPE) != 0)
+    return -1;
+  if (table != NULL
+      && (table->kind == SAFEGUARD_DATASET_ENQUIRIES
+          || safeguard_case_status_is_emergency (
+              peek_code (self, columns, row, SAFEGUARD_CASE_FIELD_LEGAL_STATUS))))
+    return table->roles[SAFEGUARD_DATASET_ROLE_END];
+  for (guint i = 0; column < 0 && i < G_N_ELEMENTS (ends); i++)
+    column = find_column (columns, ends[i]);
+
+  return column;
+}
+
+static gboolean
+has_open_work (const SafeguardCaseRows *self,
+               const Columns *columns,
+               const SafeguardExtractRow *row)
+{
+  int column = find_end_column (self, columns, row);
+
+  if (column < 0)
+    return FALSE;
+
+  SafeguardCell cell = safeguard_cell_read (safeguard_extract_field (row, (guint)column));
+  SafeguardDayNumber end = safeguard_extract_value (row, (guint)column).day;
+
+  return cell.length == 0
+         || (end == 0
+             && !read_day (self, &cell,
+                           safeguard_month_first_has (&columns->month_first, (guint)column), &end))
+         || safeguard_case_history_check_day (self, end) == 0;
+}
+
 /* Returns FALSE if the row has no child, or is not counted. A history counts every known child's
  * row. */
 static gboolean
@@ -567,7 +637,7 @@ read_row (SafeguardCaseRows *self,
   SafeguardHistoryTable *table
       = self->history != NULL ? safeguard_case_history_get_table (self->history) : NULL;
   GSList own = {(gpointer)text};
-  gboolean is_counted = FALSE;
+  gboolean is_counted = FALSE, has_child = FALSE;
 
   self->spot = *spot;
   if ((row->fault == NULL && is_report_line (columns, row, &id))
@@ -589,12 +659,15 @@ read_row (SafeguardCaseRows *self,
 
       g_autofree char *bare = read_id (self, spot, &id);
 
+      has_child |= bare != NULL;
       if (bare != NULL)
         is_counted |= read_cells (self, spot, columns, row, bare)
                       || (table != NULL && g_hash_table_contains (self->places, bare));
     }
   if (table != NULL)
     ++*(is_counted ? &table->n_values[columns->child] : &table->n_unlinked);
+  if (table != NULL && !has_child && has_open_work (self, columns, row))
+    g_array_append_val (table->childless_lines, row->line);
 
   return is_counted;
 }

@@ -17,6 +17,22 @@ static const SafeguardDatasetKind needed_tables[] = {
     SAFEGUARD_DATASET_LEGAL_STATUS,    SAFEGUARD_DATASET_INVOLVEMENTS,
 };
 
+/* If the second table of a pair has rows, the first should have some too. So should a table's
+ * parent. */
+static const SafeguardDatasetKind implied_tables[][2] = {
+    {SAFEGUARD_DATASET_PERSON, SAFEGUARD_DATASET_CIN_EPISODES},
+    {SAFEGUARD_DATASET_CIN_ASSESSMENTS, SAFEGUARD_DATASET_CIN_EPISODES},
+    {SAFEGUARD_DATASET_INVOLVEMENTS, SAFEGUARD_DATASET_CIN_EPISODES},
+    {SAFEGUARD_DATASET_ENQUIRIES, SAFEGUARD_DATASET_CONFERENCES},
+    {SAFEGUARD_DATASET_CP_PLANS, SAFEGUARD_DATASET_CONFERENCES},
+    {SAFEGUARD_DATASET_CONFERENCES, SAFEGUARD_DATASET_CP_PLANS},
+    {SAFEGUARD_DATASET_LEGAL_STATUS, SAFEGUARD_DATASET_CLA_EPISODES},
+    {SAFEGUARD_DATASET_CLA_EPISODES, SAFEGUARD_DATASET_LEGAL_STATUS},
+};
+
+/* With more open cases than this, every needed table should have rows. */
+static constexpr guint MANY_CASES = 100;
+
 /* --- which files there are */
 
 static gboolean
@@ -176,6 +192,70 @@ check_dataset_table (const SafeguardCaseHistory *history,
     safeguard_source_reject (source, "table-gone", "the folder has no table %s", schema->name);
 }
 
+static gboolean
+has_rows (SafeguardSource *source, SafeguardDatasetKind kind)
+{
+  const char *name = safeguard_dataset_get_schema (kind)->name;
+
+  for (guint i = 0; i < source->tables->len; i++)
+    {
+      const SafeguardSourceTable *table = source->tables->pdata[i];
+
+      if (g_str_equal (table->name, name))
+        return table->n_rows > 0;
+    }
+
+  return FALSE;
+}
+
+static gboolean
+is_implied (SafeguardSource *source, SafeguardDatasetKind kind)
+{
+  for (SafeguardDatasetKind other = 0; other < SAFEGUARD_DATASET_N_TABLES; other++)
+    if (safeguard_dataset_get_schema (other)->parent == kind && has_rows (source, other))
+      return TRUE;
+  for (guint i = 0; i < G_N_ELEMENTS (implied_tables); i++)
+    if (implied_tables[i][0] == kind && has_rows (source, implied_tables[i][1]))
+      return TRUE;
+
+  return FALSE;
+}
+
+static void
+mark_expected_rows (const SafeguardCaseHistory *history, SafeguardSource *source)
+{
+  guint n_open = 0;
+
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardEpisode, episode, history->episodes)
+    n_open
+        += episode->kind == SAFEGUARD_EPISODE_REFERRAL && episode->to == 0 && !episode->is_refused;
+  for (guint i = 0; i < source->tables->len; i++)
+    for (guint j = 0; j < G_N_ELEMENTS (needed_tables); j++)
+      {
+        SafeguardSourceTable *table = source->tables->pdata[i];
+
+        if (g_str_equal (table->name, safeguard_dataset_get_schema (needed_tables[j])->name))
+          table->expects_rows = n_open > MANY_CASES || is_implied (source, needed_tables[j]);
+      }
+}
+
+/* @problem is static. */
+static void
+add_strays (const SafeguardHistoryTable *table,
+            const GArray *lines,
+            const char *problem,
+            SafeguardSource *source)
+{
+  SAFEGUARD_ARRAY_FOREACH (const guint, line, lines)
+    {
+      SafeguardStrayLine stray = {.place = g_strdup_printf ("%s, line %u", table->file, *line),
+                                  .problem = problem,
+                                  .may_be_row = TRUE};
+
+      g_array_append_val (source->strays, stray);
+    }
+}
+
 static void
 check_lines (const SafeguardHistoryTable *table, SafeguardSource *source)
 {
@@ -195,14 +275,8 @@ check_lines (const SafeguardHistoryTable *table, SafeguardSource *source)
   if (safeguard_rows_are_many (table->n_unread_dates, table->n_rows))
     safeguard_source_reject (source, "unread", "%u dates in %s cannot be read",
                              table->n_unread_dates, table->file);
-  SAFEGUARD_ARRAY_FOREACH (const guint, line, lines)
-    {
-      SafeguardStrayLine stray = {.place = g_strdup_printf ("%s, line %u", table->file, *line),
-                                  .problem = "it does not fit the headings",
-                                  .may_be_row = TRUE};
-
-      g_array_append_val (source->strays, stray);
-    }
+  add_strays (table, lines, "it does not fit the headings", source);
+  add_strays (table, table->childless_lines, "it has open work, but leads to no child", source);
 }
 
 static void
@@ -254,6 +328,7 @@ safeguard_export_check_tables (const SafeguardCaseRows *rows,
     }
   for (SafeguardDatasetKind kind = 0; is_dataset && kind < SAFEGUARD_DATASET_N_TABLES; kind++)
     check_dataset_table (rows->history, kind, source);
+  mark_expected_rows (rows->history, source);
   if (rows->lost_zeros != NULL)
     safeguard_hold_reasons_add (source->faults, "ids-changed", "%.*s",
                                 (int)strlen (rows->lost_zeros) - 1, rows->lost_zeros);
