@@ -220,9 +220,11 @@ answer_later (napi_env env, napi_callback_info info)
   return promise;
 }
 
-/* loadRecord (door, path, request): the answer, or the error, as JSON. */
+/* Takes (door, path, request), and gives the answer, or the error, as JSON. */
 static napi_value
-load_record (napi_env env, napi_callback_info info)
+answer_with_path (napi_env env,
+                  napi_callback_info info,
+                  char *(*call) (int64_t, const char *, const char *))
 {
   size_t n = 3;
   napi_value arguments[3] = {NULL};
@@ -230,7 +232,7 @@ load_record (napi_env env, napi_callback_info info)
   napi_get_cb_info (env, info, &n, arguments, NULL, NULL);
 
   char *path = take_text (env, arguments[1]), *request = take_text (env, arguments[2]);
-  char *text = safeguard_plain_load_record (take_door (env, arguments[0]), path, request);
+  char *text = call (take_door (env, arguments[0]), path, request);
   napi_value value = give_text (env, text != NULL ? text : safeguard_plain_last_error ());
 
   safeguard_plain_free (text);
@@ -238,6 +240,18 @@ load_record (napi_env env, napi_callback_info info)
   free (request);
 
   return value;
+}
+
+static napi_value
+load_record (napi_env env, napi_callback_info info)
+{
+  return answer_with_path (env, info, safeguard_plain_load_record);
+}
+
+static napi_value
+sync_folder (napi_env env, napi_callback_info info)
+{
+  return answer_with_path (env, info, safeguard_plain_sync);
 }
 
 /* saveRecord (door, path, record, earlier, earlierRevision, now): the answer, or the error, as
@@ -316,7 +330,7 @@ NAPI_MODULE_INIT ()
   } functions[] = {
       {"open", open_door},           {"answer", answer},          {"answerLater", answer_later},
       {"close", close_door},         {"version", version},        {"saveRecord", save_record},
-      {"findRecords", find_records}, {"loadRecord", load_record},
+      {"findRecords", find_records}, {"loadRecord", load_record}, {"syncFolder", sync_folder},
   };
 
   for (size_t i = 0; i < sizeof functions / sizeof *functions; i++)

@@ -386,14 +386,16 @@ function saveRecord(number, path, record, earlier, now) {
 }
 
 /**
+ * @param {'loadRecord' | 'syncFolder'} name
  * @param {number} number
  * @param {string} path
  * @param {string} request
  */
-function loadRecord(number, path, request) {
-  if (!addon.loadRecord)
+function answerWithPath(name, number, path, request) {
+  const call = addon[name];
+  if (!call)
     refuse('file-unreadable', 'a browser cannot read a path. Give the text to load() instead');
-  return readAnswer(addon.loadRecord(number, checkText(path), request));
+  return readAnswer(call(number, checkText(path), request));
 }
 
 /**
@@ -416,7 +418,8 @@ function openForRecords(packs, version) {
     return addon.answer(number, request, [data, sizes, stopped]);
   };
   answer.answerFiles = answerFiles.bind(null, number);
-  answer.loadRecord = loadRecord.bind(null, number);
+  answer.loadRecord = answerWithPath.bind(null, 'loadRecord', number);
+  answer.syncFolder = answerWithPath.bind(null, 'syncFolder', number);
   answer.saveRecord = saveRecord.bind(null, number);
   forgotten.register(answer, number);
   return answer;

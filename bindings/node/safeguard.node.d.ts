@@ -5,6 +5,7 @@ export type Files = [data: Uint8Array, sizes: BigInt64Array, stopped: Uint8Array
 export function answer(door: number, request: string, files?: Files): string;
 export function answerLater(door: number, request: string, files?: Files): Promise<string>;
 /** A browser has no files, so it lacks these two. */
+export const syncFolder: undefined | ((door: number, folder: string, request: string) => string);
 export const loadRecord: undefined | ((door: number, path: string, request: string) => string);
 export const saveRecord: undefined |
   ((door: number, path: string, record: string, earlier: string | null, earlierRevision: number, now: string | null) => string);

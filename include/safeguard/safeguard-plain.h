@@ -105,6 +105,12 @@ extern "C"
   SAFEGUARD_PLAIN char *
   safeguard_plain_load_record (int64_t door, const char *path, const char *request);
 
+  /* Answers a "sync" @request, which writes records in @folder. Its `export` is a path to read, so
+   * never pass on someone else's request. Otherwise it is the same as
+   * safeguard_plain_load_record(). Since 1.16. */
+  SAFEGUARD_PLAIN char *
+  safeguard_plain_sync (int64_t door, const char *folder, const char *request);
+
   /* Saves the text of a stored @record to @path, by the rules of safeguard_area_record_save(). The
    * path is in the encoding of the file system, which is UTF-8 on Windows.
    *

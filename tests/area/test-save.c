@@ -563,6 +563,10 @@ test_plain_misuse (void)
   g_assert_null (safeguard_plain_load_record (0, FILE_NAME, "{}"));
   g_assert_null (safeguard_plain_load_record (door, NULL, "{}"));
   g_assert_null (safeguard_plain_load_record (door, FILE_NAME, NULL));
+  g_assert_null (safeguard_plain_sync (0, FILE_NAME, "{}"));
+  g_assert_null (safeguard_plain_sync (door, NULL, "{}"));
+  g_assert_null (safeguard_plain_sync (door, FILE_NAME, NULL));
+  g_assert_null (safeguard_plain_sync (door, FILE_NAME, "{}"));
   g_assert_null (safeguard_plain_save_record (0, FILE_NAME, json, NULL, 1, NULL));
   g_assert_null (safeguard_plain_save_record (door, NULL, json, NULL, 1, NULL));
   g_assert_null (safeguard_plain_save_record (door, FILE_NAME, NULL, NULL, 1, NULL));

@@ -69,6 +69,7 @@ class FolderTest(unittest.TestCase):
         for keys in {}, {'files': paths}:
             self.assertRaises(safeguard.Error, _library.answer_of_files, door, json.dumps({**request, **keys}).encode(),
                               ''.join(paths).encode(), list(map(len, paths)))
+        self.assertRaises(safeguard.Error, _library.load_record, door, bytes(self.folder), json.dumps(request).encode())
         self.assertFalse(self.folder.exists())
 
 

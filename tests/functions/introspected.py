@@ -70,6 +70,7 @@ def read_functions():
                  'answer_files door request data sizes n_files watch user',
                  'caseload door request data sizes n_files watch user', 'find_files verb paths names? n_files',
                  'last_error', 'version', 'write_file path data size inputs? flags', 'load_record door path request',
+                 'sync door folder request',
                  'free answer', 'close door', 'save_record door path record earlier? earlier_revision now?'):
         name, *words = line.split()
         parameters = [

@@ -306,6 +306,8 @@ VALID = {
     'plain.paths': ['record.json'],
     'plain.names': ['record.json'],
     'plain.inputs': ['record.json'],
+    'sync.folder': lambda w, r: unused_path(),
+    'sync.request': request('sync'),
     'load_record.request': request('record-open'),
     'plain.record': lambda w, r: content('record.json').decode(),
     'plain.earlier': None,

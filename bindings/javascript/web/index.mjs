@@ -6,7 +6,7 @@ import {answer, load, parts, version as versionOf, watchedBy, writeFile} from '.
 import {answerLater, close, open as openPacks} from './later.mjs';
 
 answerBy({open: openPacks, answer, answerLater, close, findRecords: undefined, loadRecord: undefined, saveRecord: undefined,
-  version: versionOf});
+  syncFolder: undefined, version: versionOf});
 
 /** The version of the library. */
 export const version = LIBRARY_VERSION;

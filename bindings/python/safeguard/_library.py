@@ -31,6 +31,7 @@ _FUNCTIONS: Dict[str, Sequence[Any]] = {
     'decode_text': (_POINTER, _TEXT, _NUMBER, _TEXT),
     'write_file': (ctypes.c_int32, _TEXT, _TEXT, _NUMBER, ctypes.POINTER(_TEXT), ctypes.c_int32),
     'load_record': (_POINTER, _NUMBER, _TEXT, _TEXT),
+    'sync': (_POINTER, _NUMBER, _TEXT, _TEXT),
     'save_record': (_POINTER, _NUMBER, _TEXT, _TEXT, _TEXT, _NUMBER, _TEXT),
     'free': (None, _POINTER),
     'last_error': (_TEXT,),
@@ -150,6 +151,10 @@ def write_private_file(path: bytes, data: bytes, inputs: Sequence[bytes], force:
     flags = _WRITE_PRIVATE | (_WRITE_FORCE if force else 0)
     if not _load().safeguard_plain_write_file(path, data, len(data), (_TEXT * (len(inputs) + 1))(*inputs), flags):
         raise _last_error()
+
+
+def sync(door: int, folder: bytes, request: bytes) -> Dict[str, Any]:
+    return _take(_load().safeguard_plain_sync(door, folder, request))
 
 
 def load_record(door: int, path: bytes, request: bytes) -> Dict[str, Any]:
