@@ -491,6 +491,11 @@ class HeldTest(TablesTest):
         self.assertEqual(self.load('--accept', report['accept'], at=TUESDAY)['deleted'], children[:6])
         self.assertFalse(self.is_out_of_date(at=f'{TUESDAY}T08:00'))
 
+    def test_a_second_copy_of_a_table_holds_the_night(self):
+        self.load()
+        self.tables['cp_plans (1)'] = self.tables['cp_plans']
+        self.assertIn('table-repeated', [one['why'] for one in self.load_held()['held']])
+
     def test_held_night_names_children(self):
         self.load()
         self.tables.pop('cp_reviews')

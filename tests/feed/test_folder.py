@@ -52,6 +52,17 @@ class FolderTest(unittest.TestCase):
                 listed = {(row['record'], row['state']) for row in area().list_due(self.folder)}
                 self.assertEqual(bool(listed & {('line 10', 'urgent'), ('line 10', 'danger')}), is_urgent)
 
+    def test_such_a_line_is_listed_after_many_unread_lines(self):
+        self.sync(ROWS)
+        self.sync(['record,id,type,at,sexual-abuse', *(f'{row},' for row in ROWS[1:]),
+                   *(f',{n},child-seen,{day(1)},' for n in range(1000)), f',a,facts,{day(1)},yes'])
+        self.assertIn(('line 1010', 'urgent'), {(row['record'], row['state']) for row in area().list_due(self.folder)})
+
+    def test_a_change_of_not_held_names_the_record_whose_urgent_work_it_hides(self):
+        lines = ['record,id,type,at,sexual-abuse', *(f'{row},' for row in ROWS[1:]), f'c1,a,facts,{day(10)},yes']
+        self.sync(lines)
+        self.assertEqual(self.sync(lines, not_held=['step-done', 'strategy-discussion'])['protection_ended'], ['c1'])
+
     def test_an_error_still_reports_danger(self):
         with self.assertRaises(safeguard.Error) as caught:
             self.sync([*ROWS, DANGER], live_from=None)

@@ -3,10 +3,24 @@
 import unittest
 
 import safeguard
-from feeding import Feed, abuse, accepted, area, child, name, rows
+from feeding import Feed, abuse, accepted, area, child, day, name, rows, work
 
 ON_PLAN = f'{child(70)} ; 70 child-protection-plan-began ; 2 child-seen'
 IN_CARE = f'{child(15)} ; 15 became-looked-after placement-type=other ; 13 looked-after-child-visited'
+OLD_PLAN = (f'{child(300)} ; 300 child-protection-plan-began ; 220 review-conference-held ; '
+            '60 review-conference-held ; 2 child-seen')
+TABLES = ('strategy-discussion report-decided core-group-held step-done child-death-response child-death-notified '
+          'notify-looked-after-death')
+ABUSE = 'facts sexual-abuse child-told'
+PROTECTION = {'make-safe', 'strategy-discussion', 'medical-assessment'}
+
+
+def fed_earlier(*parts, ago=1):
+    return Feed(*parts, live=400, ago=ago).send(*parts, ago=ago, not_held=TABLES.split())
+
+
+def later(record, days):
+    return area(-days).load(record.to_json())
 
 
 def lacking(not_held, *parts, **fields):
@@ -87,7 +101,64 @@ class TaskTest(unittest.TestCase):
         self.assertNotIn('strategy discussion', summary.headline)
 
 
+class NewsTest(unittest.TestCase):
+    def test_late_news_has_a_week_from_its_arrival(self):
+        for news, tasks in (ABUSE, PROTECTION), ('facts child-died', {'child-death-response', 'check-siblings'}):
+            for recorded in '', f'recorded={day(0)}', f'recorded={day(9)}':
+                with self.subTest(news=news, recorded=recorded):
+                    feed = fed_earlier(OLD_PLAN).send(OLD_PLAN, f'9 {news} {recorded}')
+                    self.assertLessEqual(tasks, feed.pressing)
+                    self.assertLessEqual(tasks, work(later(feed.record, 7)))
+                    self.assertFalse(tasks & work(later(feed.record, 8)))
+
+    def test_a_first_load_has_news_only_if_it_was_recorded_lately(self):
+        self.assertEqual(lacking(TABLES, OLD_PLAN, f'9 {ABUSE}').pressing, set())
+        self.assertLessEqual(PROTECTION, lacking(TABLES, OLD_PLAN, f'9 {ABUSE} recorded={day(1)}').pressing)
+
+    def test_a_lesser_report_needs_a_decision(self):
+        for news in 'facts neglect', 'went-missing', 'facts suicidal-thoughts':
+            for earlier in '', f'200 {ABUSE}':
+                with self.subTest(news=news, earlier=earlier):
+                    self.assertIn('decide-on-harm', lacking(TABLES, OLD_PLAN, earlier, f'0 {news}').pressing)
+        self.assertEqual(lacking(TABLES, OLD_PLAN, '8 facts neglect').pressing, set())
+
+    def test_a_death_keeps_all_its_tasks(self):
+        for history in IN_CARE, OLD_PLAN:
+            tasks = lacking(TABLES, history, '0 facts child-died').work
+            self.assertEqual(tasks, Feed(history, '0 facts child-died', live=400).work)
+        self.assertLessEqual({'child-death-response', 'check-siblings', 'review-after-death', 'open-incident',
+                              'child-death-notified', 'decide-on-harm'}, tasks)
+
+    def test_work_that_is_not_known_gives_no_all_clear(self):
+        for closure in '', '8 case-closed':
+            headline = lacking(TABLES, OLD_PLAN, '9 facts child-died', closure).record.evaluate().summary.headline
+            self.assertIn('not checked', headline)
+            self.assertNotIn('Nothing', headline)
+
+    def test_a_copy_does_not_revive_old_urgent_work(self):
+        typed = lacking(TABLES, OLD_PLAN, f'200 {ABUSE}').record.to_typed()
+        for days in 0, 3:
+            self.assertFalse(PROTECTION & work(later(typed, days)))
+        for days, at in (0, day(0)), (0, day(30)), (3, day(-3)), (3, day(30)):
+            record = later(typed, days)
+            record.add('facts', at=at, sexual_abuse=True, child_told=True)
+            self.assertLessEqual(PROTECTION, work(later(record, 20)))
+
+    def test_a_copy_keeps_news(self):
+        for ago in 2, 9:
+            feed = fed_earlier(OLD_PLAN, ago=2).send(OLD_PLAN, f'{ago} {ABUSE}', ago=1)
+            typed = area().load(feed.record.to_json()).to_typed()
+            self.assertLessEqual(PROTECTION, work(later(typed, 20)))
+
+
 class StatementTest(unittest.TestCase):
+    def test_a_change_that_hides_urgent_work_says_so(self):
+        feed = lacking(TABLES, OLD_PLAN, f'20 {ABUSE}')
+        self.assertEqual(feed.having('protection-ended'), {'r6'})
+        feed.send(OLD_PLAN, f'20 {ABUSE}', not_held=[*TABLES.split(), 'see-baby'])
+        self.assertEqual(feed.having('protection-ended'), set())
+        self.assertEqual(lacking(TABLES, OLD_PLAN, f'2 {ABUSE}').having('protection-ended'), set())
+
     def test_the_result_says_what_was_not_checked(self):
         self.assertEqual(not_checked(Feed(ON_PLAN)), [])
         [message] = not_checked(lacking('see-in-enquiry core-group-held see-in-assessment', ON_PLAN))
