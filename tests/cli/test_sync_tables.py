@@ -14,7 +14,7 @@ FILES = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT'], 'examples', 'files')
 MONDAY, TUESDAY = '2026-11-09', '2026-11-10'
 PRESSING = 'danger', 'urgent', 'today', 'overdue'
 SAMPLE_WORK = {('001001', 'first-review-conference'), ('001003', 'assessment'), ('001003', 'assessment/see-again'),
-               ('001004', 'report-missing'), ('001005', 'contact-decision')}
+               ('001004', 'report-missing'), ('001004', 'decide-on-harm'), ('001005', 'contact-decision')}
 CENSUS = """<Message><Header><CollectionDetails><ReferenceDate>{year}-03-31</ReferenceDate></CollectionDetails></Header>
 <Children><Child><ChildIdentifiers><LAchildID>A</LAchildID><PersonBirthDate>2018-05-01</PersonBirthDate>
 </ChildIdentifiers><CINdetails><CINreferralDate>2025-09-01</CINreferralDate><ReferralNFA>false</ReferralNFA>
@@ -192,7 +192,8 @@ class MappingTest(TablesTest):
         self.add('contacts', '3,001014,2026-11-04,')
         self.load()
         self.assertEqual(self.list_work() - SAMPLE_WORK,
-                         {('001013', 'return-home-interview'), ('001014', 'contact-decision')})
+                         {('001011', 'decide-on-harm'), ('001013', 'decide-on-harm'),
+                          ('001013', 'return-home-interview'), ('001014', 'contact-decision')})
 
     def test_no_task_stays_that_the_tables_cannot_end(self):
         for child in '001002', '001004', '001007':
@@ -204,7 +205,7 @@ class MappingTest(TablesTest):
         self.add('person', '001008,,2027-01-20,')
         self.add('cin_episodes', '18,001008,2026-10-19,Private fostering,N,,,1')
         self.load()
-        self.assertEqual(self.list_work(), SAMPLE_WORK - {('001004', 'report-missing')})
+        self.assertEqual(self.list_work(), SAMPLE_WORK - {('001004', 'report-missing'), ('001004', 'decide-on-harm')})
 
     def test_absent_table_is_not_checked(self):
         del self.tables['cp_reviews']
