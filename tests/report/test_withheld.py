@@ -122,6 +122,32 @@ class WithheldTest(Report):
             self.write('safeguard-year.txt', '\n'.join(saved))
             self.assertEqual(self.answer(*YEAR)['questions'], [])
 
+    def test_a_saved_answer_repeats_no_name(self):
+        for name in 'Priya', 'priya', 'with jo smith', 'priya to chase':
+            with self.subTest(name):
+                self.setUp()
+                self.replace('attendance.csv', 'Police,Yes', f'Police,{name}')
+                self.replace('actions.csv', 'In progress', name)
+                questions = self.answer(*YEAR)['questions']
+                self.assertEqual(len(questions), 2)
+                self.assertNotRegex(str(questions).lower(), 'priya|smith')
+
+    def test_a_mistyped_due_year(self):
+        for raised in '09/07/2025', '':
+            self.setUp()
+            self.add('actions.csv', f'A7,Run briefing,Executive,Council,{raised},01/08/2035,,In progress')
+            (question,) = self.answer(*YEAR)['questions']
+            self.assertIn('distant date', question['lines'][0])
+            self.assertIsNone(self.total('actions_by_source', 'late_at_the_end'))
+
+    def test_a_mistyped_year_in_the_last_incident(self):
+        recent = 'I1,01/05/2024,02/05/2024,15/05/2024,\nI2,01/10/2024,02/10/2024,15/10/2024,\n'
+        for heading in INCIDENTS, INCIDENTS.replace('Became known', 'Date of incident'):
+            for log, expected in (recent + 'I3,01/12/2015,,,\n', 1), ('I0,01/12/2015,,,\n' + recent, 0):
+                self.write('incidents.csv', heading + log)
+                questions = self.answer(*YEAR)['questions']
+                self.assertEqual(sum('distant date' in question['lines'][0] for question in questions), expected)
+
     def test_an_indicator_with_no_name(self):
         self.replace('figures.csv', 'F3,Children reported missing', ',')
         self.assertEqual(statuses(self.paper(), 'returns'), ['not-known'])

@@ -49,9 +49,8 @@ const char *safeguard_office_describe_subject (SafeguardOffice *self,
 const char *safeguard_office_find_code (const char *text);
 /* "@what (A3)" if the row has a reference, otherwise @what. */
 const char *safeguard_office_add_ref (const SafeguardOfficeLine *line, const char *what);
-/* Whether @text is a few words, and has no capital after the first letter that could start a name.
- */
-gboolean safeguard_office_is_short_phrase (const char *text);
+/* Whether @text is one character, or a few known words. Any other word could be a name. */
+gboolean safeguard_office_can_repeat (SafeguardOffice *self, const char *text);
 
 /* safeguard-office-row-pairs.c */
 

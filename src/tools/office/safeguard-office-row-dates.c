@@ -10,6 +10,8 @@
 constexpr int MAX_GAP_IN_YEARS = 5;
 /* A strategy can be due this long after the other dates. */
 constexpr int MAX_YEARS_TO_DUE_DATE = 15;
+/* Most actions are due within this time of being raised. */
+constexpr int USUAL_DAYS_TO_DUE_DATE = 366;
 /* Rows that are this close are in the same run of dates. */
 constexpr int MAX_DAYS_BETWEEN_ROWS = 92;
 /* Fewer dates than this could all be mistyped. */
@@ -177,8 +179,28 @@ get_usual_date (const SafeguardYearRecords *records,
   return G_STRUCT_MEMBER (SafeguardDayNumber, record, offset);
 }
 
+/* Whether a typo in the year of @day could have moved it from a date between @first and @last. */
+static gboolean
+may_mean (SafeguardDayNumber day, Years years, int first, int last)
+{
+  GDate date;
+
+  g_date_clear (&date, 1);
+  g_date_set_julian (&date, day);
+  for (int typed = g_date_get_year (&date), year = years.first; year <= years.last + 1; year++)
+    {
+      int meant = (int)day + (year - typed) * 1461 / 4;
+
+      if (is_typo_of (typed, year) && meant >= first && meant <= last)
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 /* A log may keep an old row. That row is in doubt only if a typo would explain its year, and it is
- * between recent rows or would then follow on from one. */
+ * between recent rows or would then follow on from one. Incidents can be many months apart, so it
+ * is enough for one of those to come after a recent row. */
 static gboolean
 may_be_recent (const SafeguardYearRecords *records,
                const SafeguardRowDates *dates,
@@ -187,24 +209,40 @@ may_be_recent (const SafeguardYearRecords *records,
                Years years)
 {
   const SafeguardCellPlace *record = safeguard_row_dates_get_record (dates, records, i);
-  int day = (int)G_STRUCT_MEMBER (SafeguardDayNumber, record, offset);
+  SafeguardDayNumber day = G_STRUCT_MEMBER (SafeguardDayNumber, record, offset);
   int before = (int)get_usual_date (records, dates, offset, i - 1, record, years);
   int after = (int)get_usual_date (records, dates, offset, i + 1, record, years);
-  GDate date;
+  int near = MAX (before, after);
 
-  g_date_clear (&date, 1);
-  g_date_set_julian (&date, (guint32)day);
-  for (int typed = g_date_get_year (&date), year = years.first; year <= years.last + 1; year++)
-    {
-      int meant = day + (year - typed) * 1461 / 4;
+  if (before != 0 && (after != 0 || dates->list == offsetof (SafeguardYearRecords, incidents)))
+    return may_mean (day, years, 0, G_MAXINT);
 
-      if (is_typo_of (typed, year)
-          && ((before != 0 && after != 0)
-              || ABS (meant - MAX (before, after)) <= MAX_DAYS_BETWEEN_ROWS))
-        return TRUE;
-    }
+  return may_mean (day, years, near - MAX_DAYS_BETWEEN_ROWS, near + MAX_DAYS_BETWEEN_ROWS);
+}
 
-  return FALSE;
+/* Whether the date at @offset is the one that an incident's timescales run from. */
+static gboolean
+starts_incident (const SafeguardRowDates *dates, const SafeguardCellPlace *record, gsize offset)
+{
+  if (dates->list != offsetof (SafeguardYearRecords, incidents))
+    return FALSE;
+
+  const SafeguardYearIncident *incident = (gconstpointer)record;
+
+  return offset
+         == (incident->known > SAFEGUARD_SOME_DAY ? offsetof (SafeguardYearIncident, known)
+                                                  : offsetof (SafeguardYearIncident, occurred));
+}
+
+/* Whether an action that is due after the main @years is plausibly a long-term one. */
+static gboolean
+is_long_term (const SafeguardYearAction *action, Years years)
+{
+  gboolean is_dated = action->raised > SAFEGUARD_SOME_DAY;
+
+  return safeguard_day_number_get_financial_year (action->due) <= years.last + MAX_YEARS_TO_DUE_DATE
+         && !may_mean (action->due, years, (int)action->raised,
+                       is_dated ? (int)action->raised + USUAL_DAYS_TO_DUE_DATE : G_MAXINT);
 }
 
 /* Finance's totals can show that no payment is missing from @years. */
@@ -228,15 +266,17 @@ ask_about_strays (SafeguardOffice *self,
   const SafeguardYearRecords *records = self->records;
   GArray *questions = records->questions;
   Years years = find_main_years (records, dates, offset);
-  int last = years.last + (g_str_equal (field, "due") ? MAX_YEARS_TO_DUE_DATE : 0);
+  gboolean is_due_date = g_str_equal (field, "due");
 
   for (guint i = 0; i < safeguard_row_dates_get_list (dates, records)->len; i++)
     {
       const SafeguardCellPlace *record = safeguard_row_dates_get_record (dates, records, i);
       int year = get_year (record, offset);
-      gboolean is_stray = year > last
-                          || (year != 0 && year < years.first && !may_be_old
-                              && may_be_recent (records, dates, offset, i, years));
+      gboolean is_stray = year > years.last
+                              ? !(is_due_date && is_long_term ((gconstpointer)record, years))
+                              : year != 0 && year < years.first
+                                    && (!may_be_old || starts_incident (dates, record, offset))
+                                    && may_be_recent (records, dates, offset, i, years);
       const SafeguardYearColumn *column
           = is_stray ? safeguard_year_records_find_column (records, record, field) : NULL;
 
