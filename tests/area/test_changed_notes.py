@@ -5,6 +5,8 @@ import unittest
 import safeguard
 
 CHECK = 'check-confirmation@e3'
+ASK = 'check-withdrawn-note'
+KNIFE = 'He has a knife and is attacking her right now'
 HIT = 'A pupil said her stepfather hit her.'
 CHANGES = {'retracted': lambda record: record.retract('e2', 'Wrong pupil'),
            'corrected': lambda record: record.correct('e2', 'Wrong text', text='She forgot her PE kit.')}
@@ -270,27 +272,80 @@ class WrongPupil(unittest.TestCase):
         answer(record, 'rejected', 'sexual-abuse')
         return record
 
+    def start(self, text=WORDS):
+        """The entries that the web app's first form makes."""
+        record = create('concern')
+        record.add('facts', record_keeper='teacher', reporter='teacher')
+        record.add('note', text=text)
+        record.add('facts', age=9)
+        return record
+
+    def start_and_confirm(self):
+        record = self.start()
+        answer(record, 'confirmed', 'sexual-abuse')
+        return record
+
+    def assert_asks(self, record, urgency, others=frozenset()):
+        result = record.evaluate()
+        self.assertEqual((tasks(record), result.status, result.summary.urgency), ({ASK} | others, 'open', urgency))
+        (item,) = [item for item in result.checklist if item.id.startswith(ASK)]
+        record.add(item.act, item.fields)
+        result = record.evaluate()
+        self.assertEqual((tasks(record), result.status), (others, 'open' if others else 'closed'))
+        self.assertNotIn('no effect', ' '.join(result.summary.notices))
+
     def test_the_only_note_leaves_nothing_to_do(self):
-        record = self.withdraw(self.confirm())
+        record = self.withdraw(self.start_and_confirm())
         self.assertEqual((tasks(record), record.evaluate().status), (set(), 'closed'))
         self.assertEqual(list(record.area.list_due([record])), [])
         record.add('note', text=HIT)
         self.assertIn('refer', tasks(record))
 
-    def test_an_unconfirmed_note_leaves_only_an_earlier_entrys_work(self):
-        for day, expected in ('2027-01-27', set()), ('2027-01-26', {'find-out'}):
+    def test_only_the_wrong_child_closes_the_record(self):
+        for reason in 'Entered on the wrong pupil', "wrong child's record.":
+            record = self.start()
+            record.correct('e2', 'Typo', text=HIT)
+            record.retract('e2', reason)
+            self.assertEqual((tasks(record), record.evaluate().status), (set(), 'closed'))
+        for reason in 'Will retype', 'Not the wrong pupil', 'Wrong child named, will retype':
+            record = self.start()
+            record.retract('e2', reason)
+            self.assert_asks(record, 'next')
+
+    def test_an_earlier_concern_stays(self):
+        for day, expected in ('2027-01-27', ASK), ('2027-01-26', 'find-out'):
             record = create('concern')
             record.add('facts', at=day, record_keeper='teacher', age=9)
             record.retract(record.add('note', at='2027-01-27', text=self.WORDS), 'Wrong pupil')
-            self.assertEqual(tasks(record), expected)
+            self.assertEqual(tasks(record), {expected})
+        self.assertEqual(tasks(self.withdraw(self.confirm())), {'find-out'})
+
+    def test_withdrawn_danger_is_checked_today(self):
+        for reason in 'Will retype', 'Wrong pupil':
+            record = self.start()
+            record.retract('e2', 'Wrong pupil')
+            record.retract(record.add('note', text=KNIFE), reason)
+            self.assert_asks(record, 'today')
+        record = create('concern')
+        record.add('facts', at='2027-01-26', record_keeper='teacher', age=9)
+        record.retract(record.add('note', text=KNIFE), 'Will retype')
+        self.assert_asks(record, 'today', {'find-out'})
+
+    def test_withdrawn_danger_can_be_replaced_or_ruled_out(self):
+        for entry, is_asked in ((('note', {'text': KNIFE}), False), (('facts', {'immediate-danger': 'no'}), False),
+                                (('facts', {'immediate-danger': 'unknown'}), True), (('facts', {'age': 10}), True)):
+            record = self.start(KNIFE)
+            record.retract('e2', 'Will retype')
+            record.add(*entry)
+            self.assertEqual(ASK in tasks(record), is_asked, entry)
 
     def test_any_other_report_keeps_its_work(self):
         for entry in (('facts', {'neglect': 'yes'}), ('facts', {'immediate-danger': 'unknown'}),
                       ('note', {'text': 'She was late.'}), ('referral-received', {})):
-            record = self.confirm()
+            record = self.start_and_confirm()
             record.add(*entry)
             self.assertTrue(tasks(self.withdraw(record)), entry)
-        record = self.withdraw(self.confirm())
+        record = self.withdraw(self.start_and_confirm())
         record.add('facts', age=10)
         self.assertIn('find-out', tasks(record))
 

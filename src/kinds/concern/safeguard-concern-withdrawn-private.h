@@ -4,5 +4,11 @@
 
 #include "safeguard-plan-private.h"
 
-/* If the record reports nothing else, answers that there is nothing to do and returns TRUE. */
+#define SAFEGUARD_STEP_CHECK_WITHDRAWN "check-withdrawn-note"
+
+/* Adds a task if a withdrawn note suggested danger, and nothing has replaced it. Returns whether
+ * that task is open. */
+gboolean safeguard_concern_check_withdrawn_danger (SafeguardPlan *plan);
+/* If the record reports nothing else, gives the whole answer and returns TRUE. There is nothing to
+ * do if the record was started for a note about another child. Otherwise, one task asks. */
 gboolean safeguard_concern_propose_withdrawn (SafeguardPlan *plan);
