@@ -12,14 +12,16 @@ typedef struct
 } SafeguardAllocation;
 
 /* The record's own `x-team` and `x-worker` come first. Otherwise they are those of the latest
- * entries of @result to have them. */
+ * entries of @result to have them. A fed record whose rows no longer give a team keeps its last. */
 SafeguardAllocation safeguard_allocation_find (const SafeguardAreaRecord *record,
                                                const SafeguardResult *result);
+/* The same for every spelling of a team's name, whatever its case and padding. (transfer full) */
+char *safeguard_allocation_make_team_key (const char *team);
 /* One of the record's own members, such as "x-merged-into", or NULL. Nobody else may be using the
  * record. */
 const SafeguardNode *safeguard_record_peek_member (const SafeguardAreaRecord *record,
                                                    const char *name);
-/* The same as a string. Returns NULL if it is empty, or is not a single value. */
+/* The same as a string. Returns NULL if it is blank, or is not a single value. */
 const char *safeguard_record_say_member (const SafeguardAreaRecord *record, const char *name);
 /* Whether the record's `x-team-since` is at or after @instant. */
 gboolean safeguard_allocation_changed_since (const SafeguardAreaRecord *record, gint64 instant);

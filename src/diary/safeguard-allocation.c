@@ -2,6 +2,7 @@
 #include "safeguard-allocation-private.h"
 
 #include "safeguard-event-private.h"
+#include "safeguard-feed-log-private.h"
 
 #define TEAM "x-team"
 #define WORKER "x-worker"
@@ -9,7 +10,8 @@
 static const char *
 say (const SafeguardNode *value)
 {
-  return value != NULL && value->kind == SAFEGUARD_NODE_SCALAR && *value->text != '\0'
+  return value != NULL && value->kind == SAFEGUARD_NODE_SCALAR
+                 && value->text[strspn (value->text, " \t\r\n")] != '\0'
                  && !safeguard_node_is_nothing (value)
              ? value->text
              : NULL;
@@ -29,6 +31,21 @@ safeguard_record_say_member (const SafeguardAreaRecord *record, const char *name
   return say (safeguard_record_peek_member (record, name));
 }
 
+char *
+safeguard_allocation_make_team_key (const char *team)
+{
+  return g_strstrip (g_utf8_casefold (team, -1));
+}
+
+static gboolean
+is_same_team (const char *one, const char *other)
+{
+  g_autofree char *key = safeguard_allocation_make_team_key (one);
+  g_autofree char *other_key = safeguard_allocation_make_team_key (other);
+
+  return g_str_equal (key, other_key);
+}
+
 /* A worker does not follow the child to another team, unless the entry names them again. */
 static SafeguardAllocation
 read_entries (const GPtrArray *entries)
@@ -41,7 +58,8 @@ read_entries (const GPtrArray *entries)
       const char *team = say (safeguard_node_get (fields, TEAM));
       const char *worker = say (safeguard_node_get (fields, WORKER));
 
-      if (worker != NULL || (team != NULL && found.team != NULL && !g_str_equal (team, found.team)))
+      if (worker != NULL
+          || (team != NULL && found.team != NULL && !is_same_team (team, found.team)))
         found.worker = worker;
       if (team != NULL)
         found.team = team;
@@ -61,9 +79,17 @@ safeguard_allocation_find (const SafeguardAreaRecord *record, const SafeguardRes
 
   SafeguardAllocation entered = read_entries (result->entries);
 
+  if (own.team == NULL && entered.team == NULL && safeguard_events_are_fed (result->log))
+    {
+      SafeguardAllocation last = read_entries (result->log);
+
+      if (last.team != NULL)
+        entered = (SafeguardAllocation){last.team,
+                                        entered.worker != NULL ? entered.worker : last.worker};
+    }
   if (own.team == NULL)
     own.team = entered.team;
-  if (own.worker == NULL && (entered.team == NULL || g_str_equal (entered.team, own.team)))
+  if (own.worker == NULL && (entered.team == NULL || is_same_team (entered.team, own.team)))
     own.worker = entered.worker;
 
   return own;

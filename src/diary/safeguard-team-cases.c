@@ -38,10 +38,12 @@ are_same_record (gconstpointer a, gconstpointer b)
 SafeguardTeamCases *
 safeguard_team_cases_new (void)
 {
-  SafeguardTeamCases self = {.texts = g_string_chunk_new (1024),
-                             .all = g_ptr_array_new_with_free_func (free_case),
-                             .by_name = g_hash_table_new (hash_name, are_same_record),
-                             .fed_by_id = g_hash_table_new (g_str_hash, g_str_equal)};
+  SafeguardTeamCases self
+      = {.texts = g_string_chunk_new (1024),
+         .all = g_ptr_array_new_with_free_func (free_case),
+         .by_name = g_hash_table_new (hash_name, are_same_record),
+         .fed_by_id = g_hash_table_new (g_str_hash, g_str_equal),
+         .team_names = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL)};
 
   return g_memdup2 (&self, sizeof self);
 }
@@ -51,6 +53,7 @@ safeguard_team_cases_free (SafeguardTeamCases *self)
 {
   g_hash_table_unref (self->by_name);
   g_hash_table_unref (self->fed_by_id);
+  g_hash_table_unref (self->team_names);
   g_ptr_array_unref (self->all);
   g_string_chunk_free (self->texts);
   g_free (self);
@@ -75,7 +78,7 @@ safeguard_team_cases_keep (SafeguardTeamCases *self, const char *text)
   return text != NULL ? g_string_chunk_insert_const (self->texts, text) : NULL;
 }
 
-/* A database may pad a name with spaces, which must not make a second team. */
+/* A database may pad a name with spaces. */
 static const char *
 keep_name (SafeguardTeamCases *self, const char *text)
 {
@@ -84,10 +87,28 @@ keep_name (SafeguardTeamCases *self, const char *text)
   return *name != '\0' ? safeguard_team_cases_keep (self, name) : NULL;
 }
 
+static const char *
+keep_team (SafeguardTeamCases *self, const char *text)
+{
+  const char *name = keep_name (self, text);
+
+  if (name == NULL)
+    return NULL;
+
+  g_autofree char *key = safeguard_allocation_make_team_key (name);
+  const char *first = g_hash_table_lookup (self->team_names, key);
+
+  if (first != NULL)
+    return first;
+  g_hash_table_insert (self->team_names, g_steal_pointer (&key), (gpointer)name);
+
+  return name;
+}
+
 SafeguardAllocation
 safeguard_team_cases_keep_allocation (SafeguardTeamCases *self, SafeguardAllocation allocation)
 {
-  return (SafeguardAllocation){keep_name (self, allocation.team),
+  return (SafeguardAllocation){keep_team (self, allocation.team),
                                keep_name (self, allocation.worker)};
 }
 
@@ -156,7 +177,7 @@ is_news (const SafeguardItemParts *item, const SafeguardItemParts *old)
 static gboolean
 has_other_team (SafeguardTeamCases *self, SafeguardAllocation earlier, const SafeguardTeamCase *one)
 {
-  return earlier.team != NULL && keep_name (self, earlier.team) != one->allocation.team;
+  return earlier.team != NULL && keep_team (self, earlier.team) != one->allocation.team;
 }
 
 /* Only a record that is on a list is evaluated again. If it could not be evaluated on that date,

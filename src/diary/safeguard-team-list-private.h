@@ -8,12 +8,14 @@
 
 /* --- safeguard-team-cases.c: what the view needs from each record, besides its rows */
 
-/* Work that ended because the source lost a row. Each string belongs to the SafeguardTeamCases. */
+/* Work that ended because the source lost a row or an answer.
+ * Each string belongs to the SafeguardTeamCases. */
 typedef struct
 {
   SafeguardAllocation allocation; /* when it was lost */
   const char *text;
   const char *checklist_id; /* NULL for a stage */
+  gboolean is_danger;       /* it was a report of immediate danger */
 } SafeguardGoneWork;
 
 typedef struct
@@ -34,6 +36,7 @@ struct _SafeguardTeamCases
   GPtrArray *all; /* of SafeguardTeamCase */
   GHashTable *by_name;
   GHashTable *fed_by_id;
+  GHashTable *team_names; /* from a team's key to the first spelling of its name */
   /* Whether any typed record, and any fed one, already existed on the last working day. */
   gboolean had_typed, had_fed;
 };
@@ -48,7 +51,7 @@ const SafeguardTeamCase *safeguard_team_cases_find (const SafeguardTeamCases *se
 /* Whether there was a list to compare @one with. Nothing is new on the first morning. */
 gboolean safeguard_team_cases_can_compare (const SafeguardTeamCases *self,
                                            const SafeguardTeamCase *one);
-/* These copy strings into @self. Each may be NULL. */
+/* These copy strings into @self. Each may be NULL. One team always gets the same string. */
 const char *safeguard_team_cases_keep (SafeguardTeamCases *self, const char *text);
 SafeguardAllocation safeguard_team_cases_keep_allocation (SafeguardTeamCases *self,
                                                           SafeguardAllocation allocation);
@@ -76,13 +79,14 @@ typedef struct
   const SafeguardDueRow *row;
   const SafeguardDueRow *details; /* @row, or the task that @row is a warning about */
   SafeguardTeamChange change;
+  gboolean has_own_words; /* @row says something that the task in @details does not */
 } SafeguardTeamTask;
 
 /* One child, or any other record. */
 typedef struct
 {
   SafeguardDueRecord record;
-  const char *worker;
+  const char *team, *worker;
   SafeguardDayNumber last_seen;
   SafeguardTeamChange change;
   GArray *tasks; /* of SafeguardTeamTask, with the worst first */
@@ -98,7 +102,7 @@ typedef struct
 {
   const char *name;   /* NULL for "No team" */
   GPtrArray *entries; /* of SafeguardTeamEntry, with the worst first */
-  GArray *gone;       /* of SafeguardTeamGone */
+  GArray *gone;       /* of SafeguardTeamGone, with danger first */
   gboolean has_other_kinds;
 } SafeguardTeam;
 
@@ -108,7 +112,7 @@ typedef struct
   const SafeguardDueRecords *gathered;
   GPtrArray *teams;             /* of SafeguardTeam, in order of name, and then "No team" */
   GPtrArray *stale;             /* the SafeguardDueRows about folders that are out of date */
-  guint n_queries;              /* the data queries and `check` rows, which no team is given */
+  guint n_queries;              /* the queries about a feed, which no team is given */
   gboolean has_unplaced_danger; /* in a record that was not read, and whose team is not known */
 } SafeguardTeamList;
 

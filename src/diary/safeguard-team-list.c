@@ -8,10 +8,11 @@
 typedef struct
 {
   SafeguardTeamList *list;
-  const SafeguardTeamCases *cases;
+  SafeguardTeamCases *cases;
   GHashTable *teams;   /* from a name, or "" */
   GHashTable *entries; /* from a SafeguardTeamCase or a SafeguardUnreadable */
   GHashTable *unread;  /* from the source of a row to its SafeguardUnreadable */
+  GHashTable *stalls;  /* the sources of the rows about stalled records */
 } Grouping;
 
 static void
@@ -73,6 +74,22 @@ index_unread (const SafeguardDueRecords *gathered)
   return unread;
 }
 
+/* (transfer container) */
+static GHashTable *
+index_stalls (const SafeguardDueRecords *gathered)
+{
+  GHashTable *stalls = g_hash_table_new (NULL, NULL);
+  GHashTableIter each;
+  gpointer record;
+
+  for (g_hash_table_iter_init (&each, gathered->records);
+       g_hash_table_iter_next (&each, NULL, &record);)
+    if (((const SafeguardKeptRecord *)record)->stall != NULL)
+      g_hash_table_add (stalls, ((const SafeguardKeptRecord *)record)->stall);
+
+  return stalls;
+}
+
 static gboolean
 is_warning (const SafeguardDueRow *row)
 {
@@ -90,6 +107,13 @@ static gboolean
 has_task (GHashTable *ids, const SafeguardDueRow *row)
 {
   return ids != NULL && row->checklist_id != NULL && g_hash_table_contains (ids, row->checklist_id);
+}
+
+static SafeguardAllocation
+find_unread_allocation (const Grouping *self, const SafeguardUnreadable *unread)
+{
+  return safeguard_team_cases_keep_allocation (self->cases,
+                                               (SafeguardAllocation){unread->team, unread->worker});
 }
 
 /* @one and @unread may be NULL. A stored record stays with its team until a sync is accepted. */
@@ -110,12 +134,13 @@ ensure_entry (const Grouping *self,
   SafeguardAllocation allocation = one != NULL ? one->allocation : (SafeguardAllocation){};
 
   if (allocation.team == NULL && unread != NULL && unread->team != NULL)
-    allocation = (SafeguardAllocation){unread->team, unread->worker};
+    allocation = find_unread_allocation (self, unread);
 
   SafeguardTeam *team = ensure_team (self, allocation.team);
 
   entry = g_new (SafeguardTeamEntry, 1);
-  *entry = (SafeguardTeamEntry){row->record, allocation.worker, one != NULL ? one->last_seen : 0,
+  *entry = (SafeguardTeamEntry){row->record, team->name, allocation.worker,
+                                one != NULL ? one->last_seen : 0,
                                 .tasks = g_array_new (FALSE, FALSE, sizeof (SafeguardTeamTask))};
   g_hash_table_insert (self->entries, (gpointer)key, entry);
   g_ptr_array_add (team->entries, entry);
@@ -142,6 +167,16 @@ find_change (const Grouping *self,
   return one->has_moved ? SAFEGUARD_TEAM_CHANGE_MOVED : SAFEGUARD_TEAM_CHANGE_NONE;
 }
 
+/* The source of a warning's row is its alarm. */
+static gboolean
+adds_to_task (const SafeguardDueRow *warning, const SafeguardDueRow *task)
+{
+  const SafeguardAlarm *alarm = warning->source;
+  gsize length = strlen (warning->name) - (g_str_has_suffix (warning->name, ".") ? 1 : 0);
+
+  return !alarm->repeats_task && strncmp (warning->name, task->name, length) != 0;
+}
+
 /* An urgent warning and its task are one line. Danger keeps its own, which says to call 999.
  * Warnings come first in a list. */
 static gboolean
@@ -156,11 +191,32 @@ join_warning (SafeguardTeamEntry *entry, const SafeguardDueRow *row)
           && g_strcmp0 (task->row->checklist_id, row->checklist_id) == 0)
         {
           task->details = row;
+          task->has_own_words = adds_to_task (task->row, row);
           return TRUE;
         }
     }
 
   return FALSE;
+}
+
+/* Whether @row is for whoever runs the feed. @one may be NULL. */
+static gboolean
+is_query (const Grouping *self, const SafeguardDueRow *row, const SafeguardTeamCase *one)
+{
+  if (one == NULL)
+    return FALSE;
+  if (row->state == SAFEGUARD_DUE_STATE_CHECK)
+    return one->is_fed && !g_hash_table_contains (self->stalls, row->source);
+
+  return row->is_task && has_task (one->queries, row);
+}
+
+static void
+add_task (SafeguardTeamEntry *entry, SafeguardTeamTask task)
+{
+  entry->change = MAX (entry->change, task.change);
+  if (!join_warning (entry, task.row))
+    g_array_append_val (entry->tasks, task);
 }
 
 static void
@@ -182,21 +238,30 @@ add_row (const Grouping *self, const SafeguardDueRow *row)
                                      ? safeguard_team_cases_find (self->cases, &row->record)
                                      : NULL;
 
-  if (row->state == SAFEGUARD_DUE_STATE_CHECK
-      || (one != NULL && row->is_task && has_task (one->queries, row)))
+  if (is_query (self, row, one))
     {
       self->list->n_queries++;
       return;
     }
-  if (!is_pressing (row))
+  if (!is_pressing (row) && row->state != SAFEGUARD_DUE_STATE_CHECK)
     return;
 
   SafeguardTeamEntry *entry = ensure_entry (self, row, one, unread);
   SafeguardTeamTask task = {row, row, find_change (self, row, one, unread)};
 
-  entry->change = MAX (entry->change, task.change);
-  if (!join_warning (entry, row))
-    g_array_append_val (entry->tasks, task);
+  add_task (entry, task);
+  if (one == NULL || unread == NULL || !is_warning (row))
+    return;
+
+  /* If the rows that were not stored move the child, both teams are warned. */
+  const char *new_team = find_unread_allocation (self, unread).team;
+
+  if (new_team != NULL && new_team != entry->team)
+    {
+      entry = ensure_entry (self, row, NULL, unread);
+      entry->last_seen = one->last_seen;
+      add_task (entry, task);
+    }
 }
 
 /* A team with open cases has a list even if nothing is pressing, so that it knows why. */
@@ -211,6 +276,13 @@ add_case (const Grouping *self, const SafeguardTeamCase *one)
 
       g_array_append_val (ensure_team (self, gone.work->allocation.team)->gone, gone);
     }
+}
+
+static int
+compare_gone (gconstpointer a, gconstpointer b)
+{
+  return ((const SafeguardTeamGone *)b)->work->is_danger
+         - ((const SafeguardTeamGone *)a)->work->is_danger;
 }
 
 static int
@@ -234,7 +306,8 @@ safeguard_team_list_new (SafeguardDueList *list, const SafeguardDueRecords *gath
   g_autoptr (GHashTable) teams = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr (GHashTable) entries = g_hash_table_new (NULL, NULL);
   g_autoptr (GHashTable) unread = index_unread (gathered);
-  const Grouping grouping = {self, gathered->team_cases, teams, entries, unread};
+  g_autoptr (GHashTable) stalls = index_stalls (gathered);
+  const Grouping grouping = {self, gathered->team_cases, teams, entries, unread, stalls};
 
   *self = (SafeguardTeamList){gathered, g_ptr_array_new_with_free_func (free_team),
                               g_ptr_array_new ()};
@@ -244,6 +317,8 @@ safeguard_team_list_new (SafeguardDueList *list, const SafeguardDueRecords *gath
     add_case (&grouping, grouping.cases->all->pdata[i]);
   if (self->teams->len == 0)
     ensure_team (&grouping, NULL);
+  for (guint i = 0; i < self->teams->len; i++)
+    g_array_sort (((SafeguardTeam *)self->teams->pdata[i])->gone, compare_gone);
   g_ptr_array_sort (self->teams, compare_teams);
 
   return self;

@@ -121,6 +121,47 @@ class Lists(unittest.TestCase):
         self.assertEqual([team['headline'] for team in due.teams],
                          ['North: 1 child needs action.', 'No team: 1 record needs action.'])
 
+    def test_a_team_is_one_team_in_any_case_and_a_blank_is_no_name(self):
+        records = [feed(MONDAY, assessed_late('Côte'), name='c-1'), feed(MONDAY, assessed_late('CÔTE'), name='c-2'),
+                   feed(MONDAY, assessed_late('Côte'), name='c-3', members={'x-team': ' '})]
+        self.assertEqual([(team['team'], len(team['children'])) for team in by_team(MONDAY, *records).teams],
+                         [('Côte', 3)])
+
+    def test_a_child_stays_with_their_team_if_its_row_is_lost(self):
+        rows = assessed_late('North', 'w-1')
+        lost = feed(TUESDAY, rows[1:], feed(MONDAY, rows))
+        self.assertEqual(pick(by_team(TUESDAY, lost), 'team', 'worker', 'change', checklist_id='assessment'),
+                         [('North', 'w-1', None)])
+
+    def test_a_stalled_record_goes_to_its_team(self):
+        risk = open_area('2026-06-01T12:00').create('risk', 'k-1')
+        risk.sync([row('raised', '2026-06-01', what='Staff', **{'x-team': 'North'})], live_from=LIVE_FROM)
+        due = by_team(MONDAY, risk)
+        self.assertEqual((pick(due, 'state', 'team'), due.answer['n_queries']), ([('check', 'North')], 0))
+
+    def test_a_typed_records_warning_goes_to_its_team(self):
+        risk = open_area(f'{MONDAY}T07:00').create('risk', 'k-1')
+        risk.add('raised', what='Staff')
+        risk.add('note', text='The board has been told.', at='2027-06-01')
+        risk.set_extra('x-team', 'North')
+        self.assertEqual(pick(by_team(MONDAY, risk), 'team', state='check'), [('North',)])
+
+    def test_a_warning_keeps_its_words_beside_those_of_its_task(self):
+        record = feed(MONDAY, [child('North'), row('referral-sent', FRIDAY)])
+        whole, due = open_area(f'{MONDAY}T08:00').list_due([record]), by_team(MONDAY, record)
+        [(task,)] = pick(whole, 'checklist_id', state='urgent')
+        [(line,)] = pick(due, 'name', checklist_id=task)
+        for words, in pick(whole, 'name', checklist_id=task):
+            self.assertIn(words, line)
+        self.assertIn(line, due.teams[0]['children'][0]['tasks'][0]['text'])
+
+    def test_a_warning_for_now_says_now(self):
+        area = safeguard.Area.open('leeds', now=f'{MONDAY}T08:00')
+        concern = area.create('concern', 'c-1')
+        concern.add('facts', record_keeper='teacher', age=14, suicidal='yes')
+        for due in area.list_due([concern]), area.list_due([concern], by='team'):
+            self.assertIn('medical help now', pick(due, 'name', state='urgent')[0][0])
+
     def test_a_data_query_goes_to_no_team_unless_it_may_report_danger(self):
         bad = {'id': 'bad', 'type': 'core-group-held', 'at': '2026-13-45'}
         due = by_team(MONDAY, feed(MONDAY, [*on_plan('North'), bad]))
@@ -189,6 +230,41 @@ class Gone(unittest.TestCase):
                          ('gone', 'North', 'referral-decision'))
         self.assertEqual({one['state'] for one in by_team('2026-11-16', deleted)}, {'gone'})
         self.assertEqual(list(by_team('2026-11-17', deleted)), [])
+
+    def test_each_sync_on_one_date_is_checked(self):
+        rows = [*on_plan('North'), row('child-seen', '2026-10-28')]
+        early = feed(TUESDAY, [*rows[:-1], row('went-missing', MONDAY)], feed(MONDAY, rows))
+        rerun = open_area(f'{TUESDAY}T06:00').load(early.to_json())
+        rerun.sync(rows[:-1], live_from=LIVE_FROM, accept=[event.id for event in rerun.current_events])
+        self.assertTrue(any('missing' in task for task, in pick(by_team(TUESDAY, rerun), 'checklist_id', state='gone')))
+
+    def test_lost_danger_comes_first_unless_the_row_says_no(self):
+        report = row('facts', FRIDAY)
+        first = feed(MONDAY, [*on_plan('North'), {**report, 'immediate-danger': 'yes'}], name='c-2')
+        other = feed(TUESDAY, [], feed(MONDAY, on_plan('North')))
+        for rows in [], on_plan('North'), [*on_plan('North'), {**report, 'age': 8}], [
+                *on_plan('North'), {**report, 'immediate-danger': 'unknown'}]:
+            with self.subTest(rows):
+                [team] = by_team(TUESDAY, other, feed(TUESDAY, rows, first)).teams
+                self.assertIn('2 records have work that has gone', team['headline'])
+                self.assertTrue(team['gone'][0]['text'].startswith('Immediate danger was reported'), team['gone'])
+                self.assertEqual(team['notices'][0], f"c-2: {team['gone'][0]['text']}.")
+        denied = feed(TUESDAY, [*on_plan('North'), {**report, 'immediate-danger': 'no'}], first)
+        self.assertEqual(gone(TUESDAY, denied), [])
+
+    def test_a_row_that_changes_its_type_shows_its_work(self):
+        missing = row('went-missing', FRIDAY)
+        first = feed(MONDAY, [*on_plan('North'), missing])
+        due = by_team(TUESDAY, feed(TUESDAY, [*on_plan('North'), {**missing, 'type': 'child-seen'}], first))
+        self.assertTrue(any('missing' in task for task, in pick(due, 'checklist_id', state='gone', team='North')))
+
+    def test_a_visit_for_an_assessment_that_is_still_open_has_gone_unless_it_was_made(self):
+        first = feed(MONDAY, assessed_late('North'))
+        redated = [child('North'), row('referral-received', '2026-11-02'), row('referral-decided', '2026-11-02'),
+                   row('child-seen', '2026-11-03')]
+        for rows, is_gone in (redated, True), ([*redated, row('child-seen', MONDAY)], False):
+            tasks = pick(by_team(TUESDAY, feed(TUESDAY, rows, first)), 'checklist_id', state='gone')
+            self.assertEqual(any(task.startswith('assessment/see-again') for task, in tasks), is_gone, tasks)
 
     def test_a_merge_names_the_other_child(self):
         merged = feed(TUESDAY, [], feed(MONDAY, on_plan('North')), members={'x-merged-into': '003112'})
@@ -306,6 +382,18 @@ class Command(unittest.TestCase):
         self.sync(TUESDAY, {'c-1': [*on_plan('North'), row('went-missing', MONDAY)]}, status=1)
         self.assertEqual(pick(self.read_csv(TUESDAY, status=1), 'Status', 'Record', 'Team', 'Change'),
                          [('stale', '', '', ''), ('urgent', 'c-1', 'North', 'new')])
+
+    def test_a_held_night_that_moves_a_child_in_danger_warns_both_teams(self):
+        self.sync(MONDAY, {f'c-{n}': on_plan('North') for n in range(30)})
+        report = row('facts', MONDAY, **{'immediate-danger': 'yes'})
+        self.sync(TUESDAY, {'c-1': [*on_plan('South'), report]}, status=1)
+        # Only standard tables put a team in the night's state, so give it one as they do.
+        [path] = self.cases.glob('*/rutland-concern')
+        state = json.loads(path.read_text())
+        state['unstored'][0]['team'] = 'South'
+        path.write_text(json.dumps(state))
+        self.assertEqual(pick(self.read_csv(TUESDAY, status=1), 'Record', 'Team', 'Last seen', Status='danger'),
+                         [('c-1', 'North', '2026-11-05'), ('c-1', 'South', '2026-11-05')])
 
     def test_a_caseload_has_the_team_and_worker_from_the_rows(self):
         self.sync(MONDAY, {'c-1': assessed_late('Northfield', 'w-17')})
