@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """A summary gives the main answer, names late work and asks nothing that was answered."""
+import itertools
 import json
 import unittest
 
@@ -7,6 +8,7 @@ from safeguard import Area
 
 PARTNERS = {'local_authority': 'yes', 'health': 'yes', 'police': 'yes'}
 SAFE = {'immediate_danger': False, 'signs_of_harm': False}
+STATUSES = 'looked_after', 'child_protection_plan'
 
 
 def start(kind, today, area='rutland'):
@@ -64,6 +66,43 @@ class Cases(unittest.TestCase):
                 case.add(event, **fields)
                 self.assertIn('decide-response', list_open(case))
         self.assertIn('decide-response', list_open(self.start('2026-11-16', '2026-11-16', in_area=True)))
+
+    def assert_decision_is_for_today(self, case):
+        self.assertIn('today', [item.urgency for item in case.evaluate().checklist
+                                if item.id.startswith('decide-response@') and item.state == 'due'])
+
+    def test_a_later_status_leaves_the_decision_on_an_earlier_report(self):
+        for status, report in itertools.product(STATUSES, ({'reporter': 'teacher'}, {'in_area': True})):
+            with self.subTest(status=status, report=report):
+                case = self.start('2026-11-16', '2026-11-16', **report)
+                case.add('facts', **{status: True})
+                case.add('facts', **SAFE)
+                self.assert_decision_is_for_today(case)
+
+    def test_a_status_that_is_withdrawn_leaves_the_decision(self):
+        for status, answer in itertools.product(STATUSES, ('no', 'unknown')):
+            with self.subTest(status=status, answer=answer):
+                case = self.start('2026-11-17', '2026-11-16', **{status: True})
+                case.add('facts', **{status: answer})
+                self.assert_decision_is_for_today(case)
+
+    def test_a_status_from_another_agency_or_area_needs_a_decision(self):
+        sources = {'reporter': 'police'}, {'normally_resident_here': False}, {'lives_in_another_area': True}
+        for status, source in itertools.product(STATUSES, sources):
+            with self.subTest(status=status, source=source):
+                self.assert_decision_is_for_today(self.start('2026-11-16', '2026-11-16', **{status: True}, **source))
+                case = self.start('2026-11-16', '2026-10-19', **{status: True}, **SAFE)
+                case.add('facts', **{status: True}, **source)
+                self.assert_decision_is_for_today(case)
+        for status in STATUSES:
+            case = self.start('2026-11-16', '2026-11-16', **{status: True}, reporter='social-worker')
+            self.assertNotIn('decide-response', list_open(case))
+
+    def test_the_reason_names_a_status(self):
+        for status, words in zip(STATUSES, ('looked after', 'child protection plan')):
+            why = read(self.start('2026-11-16', '2026-11-16', **{status: True}, **SAFE))['why']
+            self.assertIn(words, why)
+            self.assertNotIn('Concern reported', why)
 
     def test_a_visit_that_the_headline_asks_for_is_a_task(self):
         area = Area.open('leeds', now='2027-01-08T12:00')

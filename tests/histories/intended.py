@@ -4,6 +4,8 @@
 Keep each one narrow: name the steps, the entry that causes it, and the task that must be open instead.
 After a release, delete them all.
 """
+from case import parse_fields
+
 INTENDED = []
 
 
@@ -33,10 +35,17 @@ def a_lasting_status_is_not_a_report(loss):
 
 @intended
 def a_status_alone_is_not_a_referral(loss):
-    """A social worker who enters only that a child is in care or on a protection plan has no response to decide."""
-    said = {word for move in loss.case.moves for word in move.split()}
-    return (loss.what in ('decide-response', 'see-child') and loss.how == 'missing'
-            and not said.isdisjoint({'looked-after', 'child-protection-plan'})
+    """A social worker's own entry that a local child is in care or on a protection plan needs no response."""
+    if loss.what not in ('decide-response', 'see-child') or loss.how != 'missing':
+        return False
+    entries = {stage.last_id: parse_fields(stage.moves[-1].split()[1:])
+               for stage in loss.case.stages() if stage.moves[-1].startswith('facts ')}
+    latest = {name: value for fields in entries.values() for name, value in fields.items()}
+    own = entries.get(loss.task.started_by, {})
+    reporters = {word for move in loss.case.moves for word in move.split() if word.startswith('reporter=')}
+    return (any(own.get(status) == latest.get(status) == 'yes' for status in ('looked-after', 'child-protection-plan'))
+            and reporters <= {'reporter=social-worker'}
+            and latest.get('normally-resident-here') != 'no' and latest.get('lives-in-another-area') != 'yes'
             and any(task.id.startswith('ask-when-') for task in loss.case.view.tasks))
 
 

@@ -17,6 +17,8 @@ gboolean safeguard_concern_finish_finding_out (SafeguardConcernFile *file);
 /* Ends social care's tasks for a new report, if the record gives only a lasting status, such as
  * having a protection plan. Returns whether it did. */
 gboolean safeguard_concern_settle_status (SafeguardConcernFile *file);
+/* A name for @event if it gives only a lasting status. (transfer full) (nullable) */
+char *safeguard_concern_name_status (const SafeguardConcernFile *file, SafeguardEvent *event);
 /* Whether @task only asks how to respond, and a lead's answers have already shown that. */
 gboolean safeguard_concern_is_settled_by_lead (const SafeguardConcernFile *file,
                                                const SafeguardCaseTask *task);

@@ -187,14 +187,70 @@ safeguard_concern_find_revival (const SafeguardConcernFile *file, const Safeguar
 
 /* --- a lasting status in social care's own record */
 
+static SafeguardTruth
+get_latest (const SafeguardConcernFile *file, const char *id)
+{
+  return safeguard_concern_get_truth (file->latest,
+                                      safeguard_vocabulary_find (file->thresholds->vocabulary, id));
+}
+
+/* Whether @worry gives only a status, and it is a lasting one that has not been withdrawn. */
 static gboolean
 gives_lasting_status (const SafeguardConcernFile *file, const SafeguardWorry *worry)
 {
+  if (!is_only_status (file, worry))
+    return FALSE;
   for (guint i = 0; i < worry->report.signs->len; i++)
-    if (is_listed (file, "lasting-statuses",
-                   g_array_index (worry->report.signs, SafeguardCaseSign, i).id))
-      return TRUE;
+    {
+      const char *id = g_array_index (worry->report.signs, SafeguardCaseSign, i).id;
+
+      if (is_listed (file, "lasting-statuses", id)
+          && get_latest (file, id) == SAFEGUARD_TRUTH_PRESENT)
+        return TRUE;
+    }
   return FALSE;
+}
+
+char *
+safeguard_concern_name_status (const SafeguardConcernFile *file, SafeguardEvent *event)
+{
+  const SafeguardConcernEntry *entry
+      = g_hash_table_lookup (file->by_id, safeguard_event_get_id (event));
+
+  if (entry == NULL || entry->worries == NULL
+      || !safeguard_event_is_of_type (event, SAFEGUARD_EVENT_FACTS))
+    return NULL;
+  for (const SafeguardWorry *worry = entry->worries; worry != NULL; worry = worry->next)
+    if (!gives_lasting_status (file, worry))
+      return NULL;
+
+  g_autofree char *status = safeguard_worry_describe (file, entry->worries);
+
+  return g_strdup_printf ("Status recorded (%s)", status);
+}
+
+/* A worry's own `reporter` is whoever gets the advice, so this reads the entries. */
+static gboolean
+has_outside_reporter (const SafeguardConcernFile *file)
+{
+  for (guint i = 0; i < file->n_entries; i++)
+    {
+      SafeguardEvent *event = file->entries[i].entry.event;
+      const char *role = safeguard_concern_read_role (file, event, SAFEGUARD_FACT_REPORTER);
+
+      if (event != NULL && safeguard_event_peek_particular (event, SAFEGUARD_FACT_REPORTER) != NULL
+          && g_strcmp0 (role, SAFEGUARD_ROLE_SOCIAL_WORKER) != 0)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Such a child's status may be with another council. */
+static gboolean
+is_from_elsewhere (const SafeguardConcernFile *file)
+{
+  return get_latest (file, "normally-resident-here") == SAFEGUARD_TRUTH_ABSENT
+         || get_latest (file, "lives-in-another-area") == SAFEGUARD_TRUTH_PRESENT;
 }
 
 /* The last entry that gives a lasting status, or NULL if the record reports anything else. */
@@ -207,19 +263,40 @@ find_status_alone (const SafeguardConcernFile *file)
     {
       const SafeguardWorry *worry = file->worries->pdata[i];
 
-      if (is_only_status (file, worry) && gives_lasting_status (file, worry))
+      if (gives_lasting_status (file, worry))
         status = worry->report.entry;
       else if (worry->details.notes != NULL || !is_universal (file, worry))
         return NULL;
     }
-  return status;
+  return status == NULL || has_outside_reporter (file) || is_from_elsewhere (file) ? NULL : status;
 }
 
 static gboolean
 is_for_report (const SafeguardConcernFile *file, const SafeguardCaseTask *task)
 {
-  return task->ended_by == NULL && task->reopened_by == NULL && task->report != NULL
-         && is_listed (file, "only-for-reports", task->step->rule.id);
+  return task->report != NULL && is_listed (file, "only-for-reports", task->step->rule.id);
+}
+
+static gboolean
+is_for_status (const SafeguardConcernFile *file, const SafeguardCaseTask *task)
+{
+  return task->ended_by == NULL && task->reopened_by == NULL && is_for_report (file, task)
+         && gives_lasting_status (file, (const SafeguardWorry *)task->report);
+}
+
+/* An ended task counts too, because the task for a status can take its place. */
+static gboolean
+has_other_undecided_report (const SafeguardConcernFile *file)
+{
+  for (guint i = 0; i < file->casework->tasks->len; i++)
+    {
+      const SafeguardCaseTask *task = file->casework->tasks->pdata[i];
+
+      if (task->step->is_response && !task->is_done && is_for_report (file, task)
+          && !gives_lasting_status (file, (const SafeguardWorry *)task->report))
+        return TRUE;
+    }
+  return FALSE;
 }
 
 gboolean
@@ -229,14 +306,16 @@ safeguard_concern_settle_status (SafeguardConcernFile *file)
   const SafeguardCaseEntry *status = find_status_alone (file);
   gboolean awaits_response = FALSE;
 
-  for (guint i = 0; status != NULL && i < tasks->len; i++)
-    awaits_response |= is_for_report (file, tasks->pdata[i])
+  if (status == NULL || has_other_undecided_report (file))
+    return FALSE;
+  for (guint i = 0; i < tasks->len; i++)
+    awaits_response |= is_for_status (file, tasks->pdata[i])
                        && ((SafeguardCaseTask *)tasks->pdata[i])->step->is_response;
   for (guint i = 0; awaits_response && i < tasks->len; i++)
     {
       SafeguardCaseTask *task = tasks->pdata[i];
 
-      if (is_for_report (file, task))
+      if (is_for_status (file, task))
         end_task (file, task, task->entry->position > status->position ? task->entry : status,
                   FALSE);
     }
