@@ -40,6 +40,17 @@ class Referral(DocumentTest):
             self.assertIn('Childminder', found['Name, role and agency'])
         self.assertNotIn('Childminder', compose_for_leeds({'type': 'facts', 'neglect': True})['Name, role and agency'])
 
+    def test_it_does_not_guess_which_reporter_is_referring(self):
+        def name_referrer(*events):
+            return fields(self.compose(*events))['Name, role and agency']
+
+        teacher = {'type': 'facts', 'reporter': 'teacher', 'neglect': True}
+        later = {'type': 'facts', 'young-carer': True}
+        parent = {**later, 'reporter': 'parent'}
+        self.assertEqual(name_referrer(teacher, parent), name_referrer(later))
+        self.assertIn('Teacher', name_referrer(teacher, later, teacher))
+        self.assertIn('Childminder', name_referrer({**teacher, 'record-keeper': 'childminder'}, parent))
+
     def test_each_entry_is_in_its_section(self):
         late_entry = {'type': 'referral-details', 'at': '2026-11-20', 'consent': 'refused'}
         document = self.compose(*SAMPLE['events'], late_entry)
