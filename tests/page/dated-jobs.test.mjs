@@ -36,7 +36,7 @@ async function saveAndCompare(page) {
   const record = await savedRecord(page);
   const {summary} = await show(record, NOW);
   const text = await page.textContent('main');
-  for (const words of [summary.headline, ...summary.steps.map(step => step.do)])
+  for (const words of [summary.headline, ...summary.steps.map(step => step.after_headline ?? step.do)])
     assert.ok(text.includes(words), words);
   return record;
 }

@@ -105,9 +105,10 @@ task('seeing the child is one task during an enquiry', () => pages, async ({open
   const visits = (await evaluate(pages, record)).checklist.filter(({act, state}) => act === 'child-seen' && state === 'due');
   assert.deepEqual(visits.map(({id}) => id), ['assessment/prepare@e1', 'see-in-enquiry@e3']);
   const page = await openRecords(await open(), [record]);
-  const lines = page.locator('.sg-steps > li, .sg-checklist li').filter({hasText: 'See the child'});
+  assert.match(await page.innerText('#answer'), /^See the child today/);
+  const lines = page.locator('.sg-steps > li, .sg-checklist li').filter({hasText: /See (the child|them alone)/});
   assert.equal(await lines.count(), 1);
-  assert.ok((await lines.innerText()).startsWith(visits[1].to_do_label));
+  assert.match(await lines.innerText(), /^See them alone if possible/);
   await check('see-the-child');
   await press(page, 'Record: Child seen');
   await press(page, 'Add to the record');

@@ -24,7 +24,8 @@ for (const record of RECORDS.filter(({kind}) => ['concern', 'incident', 'risk'].
     const open = checklist.filter(({state, act}) => ['due', 'overdue'].includes(state) && act !== 'information-received');
     assert.notEqual(open.length, 0);
     for (const {id, to_do_label: label} of open) {
-      const words = summary.steps.find(step => step.checklist_id === id && !step.hidden)?.do ?? label;
+      const shown = summary.steps.find(step => step.checklist_id === id && !step.hidden);
+      const words = shown?.after_headline ?? shown?.do ?? label;
       const lines = page.locator('main li').filter({has: page.getByText(words, {exact: true})});
       assert.equal(await lines.count(), 1, id);
       assert.ok(await lines.getByRole('button').first().isVisible(), id);

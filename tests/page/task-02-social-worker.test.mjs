@@ -35,7 +35,8 @@ task('a duty social worker wants Kent’s level, and a record', () => pages, asy
   await page.getByRole('group', {name: /likely to suffer significant harm/}).getByLabel('Yes').check();
   await answered(page);
   assert.equal(await page.innerText('.sg-level__name'), 'Level 4: Specialist Support');
-  assert.match(await page.innerText('.sg-steps'), /^Hold a strategy discussion.*\n.*When: today/);
+  assert.match(await page.innerText('#answer'), /^Hold the strategy discussion today/);
+  assert.match(await page.innerText('.sg-steps'), /^Agree with the police and health.*\n.*When: today/);
 
   await page.getByLabel('Your reference').fill('K-2041');
   await page.getByLabel('Your name or role').fill(AUTHOR);

@@ -21,7 +21,7 @@ async function says(page, summary) {
   const text = plain(await card.innerText());
   let from = 0;
   for (const part of [summary.headline, ...summary.danger ? [] : summary.safety_notices,
-    ...summary.steps.filter(step => !step.hidden).map(step => step.do), ...summary.other_notices, summary.family,
+    ...summary.steps.filter(step => !step.hidden).map(step => step.after_headline ?? step.do), ...summary.other_notices, summary.family,
     summary.danger ? summary.why : summary.reason ?? summary.why, summary.caveat].filter(Boolean)) {
     const at = text.indexOf(plain(part), from);
     assert.notEqual(at, -1, `not on the page: ${part}`);
