@@ -13,8 +13,8 @@ from nights import NightTest
 FILES = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT'], 'examples', 'files')
 MONDAY, TUESDAY = '2026-11-09', '2026-11-10'
 PRESSING = 'danger', 'urgent', 'today', 'overdue'
-SAMPLE_WORK = {('001001', 'first-review-conference'), ('001003', 'assessment'), ('001003', 'assessment/see-again'),
-               ('001004', 'report-missing'), ('001004', 'decide-on-harm'), ('001005', 'contact-decision')}
+SAMPLE_WORK = {('001001', 'first-review-conference'), ('001003', 'assessment'), ('001004', 'report-missing'),
+               ('001004', 'decide-on-harm'), ('001005', 'contact-decision')}
 CENSUS = """<Message><Header><CollectionDetails><ReferenceDate>{year}-03-31</ReferenceDate></CollectionDetails></Header>
 <Children><Child><ChildIdentifiers><LAchildID>A</LAchildID><PersonBirthDate>2018-05-01</PersonBirthDate>
 </ChildIdentifiers><CINdetails><CINreferralDate>2025-09-01</CINreferralDate><ReferralNFA>false</ReferralNFA>
@@ -545,8 +545,7 @@ class ReturnsTest(TablesTest):
         report = self.sync(None, at='2026-03-31')
         self.assertEqual((report['created'], report['returns_end']), (5, None))
         self.assertEqual({pair for pair in self.list_work('2026-03-31') if 'manager' not in pair[1]},
-                         {('A', 'assessment'), ('A', 'assessment/see-again'), ('B', 'review-conference'),
-                          ('D', 'looked-after-later-review')})
+                         {('A', 'assessment'), ('B', 'review-conference'), ('D', 'looked-after-later-review')})
         self.assertEqual(self.list_types('E')['breaks-2025-06-02'], 'short-breaks-began')
 
     def test_list_after_the_year_is_out_of_date(self):

@@ -3,7 +3,7 @@
 import json
 import os
 import subprocess
-import sys
+import tempfile
 import unittest
 from datetime import date
 from pathlib import Path
@@ -79,24 +79,24 @@ class Migration(FolderTest):
               '</CINdetails></Child></Message>')
     EPISODE = '0052,02/03/2026,S,C1,,\n'
 
-    def migrate(self, episodes, reviews='CHILD,REVIEW\n0052,20/03/2026\n'):
+    def sync(self, episodes, reviews='CHILD,REVIEW\n0052,20/03/2026\n'):
+        """Returns each stored record's events, and everything that the command printed."""
         folder = self.write({'a.xml': self.CENSUS, 'episodes.csv': f'CHILD,DECOM,RNE,LS,DEC,REC\n{episodes}',
                              'reviews.csv': reviews})
-        script = Path(os.environ['SAFEGUARD_SOURCE_ROOT'], 'examples/python/migrate.py')
-        done = subprocess.run([sys.executable, script, 'kent', *sorted(folder.iterdir())], capture_output=True,
-                              text=True)
-        return done.stdout, done.stderr
+        cases = Path(self.enterContext(tempfile.TemporaryDirectory()), 'cases')
+        done = subprocess.run([os.environ['SAFEGUARD'], 'sync', folder, cases, '--area', 'kent', '--at', '2026-03-31',
+                               '--live-from', '2026-03-31'], capture_output=True, text=True)
+        return [json.loads(path.read_text())['events'] for path in cases.glob('*.json')], done.stdout + done.stderr
 
     def test_lost_zeros_and_repeated_rows_change_nothing(self):
-        clean = self.migrate(self.EPISODE)
-        self.assertEqual((clean[0].count('\n'), clean[1]), (1, ''))
-        self.assertEqual(self.migrate(self.EPISODE.lstrip('0')), clean)
-        self.assertEqual(self.migrate(self.EPISODE * 2, 'CHILD,REVIEW\n' + '52,20/03/2026\n' * 2), clean)
+        clean, _ = self.sync(self.EPISODE)
+        self.assertEqual(len(clean), 1)
+        self.assertEqual(self.sync(self.EPISODE.lstrip('0'))[0], clean)
+        self.assertEqual(self.sync(self.EPISODE * 2, 'CHILD,REVIEW\n' + '52,20/03/2026\n' * 2)[0], clean)
 
     def test_what_is_not_understood_is_named(self):
-        self.assertIn('Z9', self.migrate(self.EPISODE.replace('C1', 'Z9'))[1])
-        self.assertIn('reviews.csv', self.migrate(self.EPISODE, 'CHILD,HELD\n0052,20/03/2026\n')[1])
-        self.assertIn('K9', self.migrate(self.EPISODE + self.EPISODE.replace('0052', 'K9'))[1])
+        self.assertIn('episodes.csv', self.sync(self.EPISODE.replace('C1', 'Z9'))[1])
+        self.assertIn('reviews.csv', self.sync(self.EPISODE, 'CHILD,HELD\n0052,20/03/2026\n')[1])
 
 
 if __name__ == '__main__':

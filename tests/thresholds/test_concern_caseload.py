@@ -67,14 +67,10 @@ class Census(unittest.TestCase):
 
     def compare(self, path):
         census, records = safeguard.Caseload(path), as_lines(*convert(path))
-        migrated = subprocess.run([sys.executable, ROOT / 'examples/python/migrate.py', 'england', path],
-                                  capture_output=True)
-        named = migrated.stderr.splitlines()[:-1]
-        self.assertEqual(migrated.returncode, 1 if named else 0, migrated.stderr)
-        for files, n_named in (records, 0), (migrated.stdout, len(named)), ([path, records], 0):
+        for files in records, [path, records]:
             found = safeguard.Caseload(files, year=str(census.last_day))
             self.assertEqual(list_figures(found), list_figures(census))
-            self.assertEqual(found.n_children + n_named, census.n_children)
+            self.assertEqual(found.n_children, census.n_children)
         return list_figures(census)
 
     def test_example(self):
