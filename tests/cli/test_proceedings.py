@@ -274,7 +274,7 @@ class ProceedingsTest(CommandTest):
                                            'at': '2026-01-06'}]}
         lines = self.show('review', matter, '--at', '2026-01-07', policy='england').splitlines()
         self.assertEqual(lines[0], 'Notify the national panel by Mon 12 Jan 2026')
-        self.assertRegex(lines[2], r'^  do +Notify the national panel')
+        self.assertRegex(lines[2], r'^  who +the council')
         self.assertIn('then Make sure the report is written', ' '.join(' '.join(lines).split()))
 
     def test_text_speaks_for_today(self):

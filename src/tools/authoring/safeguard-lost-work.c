@@ -179,6 +179,22 @@ is_replaced_review (SafeguardResult *first, const char *step, const GPtrArray *a
   return FALSE;
 }
 
+/* A part of a task, such as seeing the child again, gives way to other work for today that the same
+ * event ends. */
+static gboolean
+is_covered (const SafeguardItemParts *old, const GPtrArray *after)
+{
+  for (guint i = 0; old->task != NULL && old->act != NULL && i < after->len; i++)
+    {
+      const SafeguardItemParts *item = after->pdata[i];
+
+      if (rank_item (old) != RANK_ADVICE && rank_item (item) != RANK_ADVICE
+          && item->urgency >= SAFEGUARD_URGENCY_TODAY && g_strcmp0 (item->act, old->act) == 0)
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* Advice goes with its task, so it is compared only if no task is lost. */
 static void
 compare_work (Search *self, SafeguardResult *const results[2])
@@ -197,7 +213,8 @@ compare_work (Search *self, SafeguardResult *const results[2])
         g_autofree char *step = safeguard_case_tick_dup_step (old->id);
         Change change = find_change (old, step, before, after);
 
-        if (change == CHANGE_NONE || is_replaced_review (results[0], step, after))
+        if (change == CHANGE_NONE || is_replaced_review (results[0], step, after)
+            || is_covered (old, after))
           continue;
         add_loss (self, step, old->name, change, rank_item (old));
         has_loss |= change == CHANGE_LOST;
