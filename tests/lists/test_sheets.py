@@ -88,14 +88,18 @@ class Migration(FolderTest):
                                '--live-from', '2026-03-31'], capture_output=True, text=True)
         return [json.loads(path.read_text())['events'] for path in cases.glob('*.json')], done.stdout + done.stderr
 
-    def test_lost_zeros_and_repeated_rows_change_nothing(self):
+    def test_repeated_rows_change_nothing_and_lost_zeros_hold_the_night(self):
         clean, _ = self.sync(self.EPISODE)
         self.assertEqual(len(clean), 1)
-        self.assertEqual(self.sync(self.EPISODE.lstrip('0'))[0], clean)
-        self.assertEqual(self.sync(self.EPISODE * 2, 'CHILD,REVIEW\n' + '52,20/03/2026\n' * 2)[0], clean)
+        records, printed = self.sync(self.EPISODE.lstrip('0'))
+        self.assertEqual((records, 'episodes.csv' in printed), ([], True))
+        self.assertEqual(self.sync(self.EPISODE * 2, 'CHILD,REVIEW\n' + '0052,20/03/2026\n' * 2)[0], clean)
 
-    def test_what_is_not_understood_is_named(self):
-        self.assertIn('episodes.csv', self.sync(self.EPISODE.replace('C1', 'Z9'))[1])
+    def test_an_unknown_legal_status_still_starts_care(self):
+        [events], _ = self.sync(self.EPISODE.replace('C1', 'Z9'))
+        self.assertIn('became-looked-after', [event['type'] for event in events])
+
+    def test_a_file_that_is_not_understood_is_named(self):
         self.assertIn('reviews.csv', self.sync(self.EPISODE, 'CHILD,HELD\n0052,20/03/2026\n')[1])
 
 
