@@ -49,6 +49,21 @@ class RejectedRow(unittest.TestCase):
                 self.assertNotIn('in doubt', self.report(kind, **QUARTER).to_html())
                 self.assertIn('in doubt', self.report(kind, '90 noot ref=7', **QUARTER).to_html())
 
+    def test_a_rejected_row_may_be_the_only_action(self):
+        folder = self.enterContext(tempfile.TemporaryDirectory())
+        meeting = KINDS['meeting'][0]
+        Feed(meeting, '120 action-agreed action=A1 what=Train owner=police', kind='meeting',
+             live=200).record.save(pathlib.Path(folder, 'sound.json'))
+        self.assertEqual(area().report(folder, **YEAR).table('actions_by_source')[-1]['raised'], 1)
+        other = area().create('risk', 'other')
+        other.sync([{'id': 'r', 'type': 'raised', 'at': '2026-09-01', 'what': 'Staffing'},
+                    {'id': 'a', 'type': 'action-agreed', 'at': '2026-09-01', 'ref': '7'}], live_from='2026-08-01')
+        other.save(pathlib.Path(folder, 'other.json'))
+        doubtful = area().report(folder, **YEAR)
+        rows = doubtful.table('actions_by_source') if 'actions_by_source' in doubtful.tables else []
+        self.assertEqual({row['raised'] for row in rows} - {None}, set())
+        self.assertIn('data errors', {one['id']: one['missing'] for one in doubtful.missing}['priorities'])
+
     def test_a_rejected_payment_is_not_called_unpaid(self):
         pledge, spending = '500 pledged from=police pounds=13800', '100 spent heading=training pounds=5'
         for payments, n_unpaid in (((), 1), (('400 received from=police pounds=13,8OO',), 0)):

@@ -56,10 +56,14 @@ list_tables (SafeguardAreaRecord *record)
         g_ptr_array_add (tables, (char *)*table);
   if (result == NULL)
     return tables;
-  if (safeguard_stored_count_rows (safeguard_result_find_table (result, "actions")) > 0
-      && !safeguard_stored_process_is_about (result, "child"))
-    g_ptr_array_add (tables, (char *)"actions");
   list_typed_tables (result, tables);
+  if (safeguard_stored_process_is_about (result, "child"))
+    return tables;
+  /* A process with no typed fields may be an audit of cases. */
+  if (tables->len == 0)
+    g_ptr_array_add (tables, (char *)"audits");
+  /* The rejected row may be the record's only action. */
+  g_ptr_array_add (tables, (char *)"actions");
 
   return tables;
 }
@@ -76,12 +80,17 @@ safeguard_report_mark_rejected_rows (SafeguardYearRecords *records)
 
       /* The whole record is treated as one column of each table. */
       for (guint i = 0; i < tables->len; i++)
-        g_array_append_vals (
-            records->columns,
-            &(SafeguardYearColumn){.at = stored->at,
-                                   .kind = tables->pdata[i],
-                                   .error = {stored->at, SAFEGUARD_YEAR_REMARK_FAULT,
-                                             "a row from the record's source was rejected"}},
-            1);
+        {
+          SafeguardYearColumn column = {.at = stored->at,
+                                        .kind = tables->pdata[i],
+                                        .error = {stored->at, SAFEGUARD_YEAR_REMARK_FAULT,
+                                                  "a row from the record's source was rejected"}};
+
+          g_array_append_val (records->columns, column);
+          /* The count of new actions depends only on this field. */
+          column.field = "raised";
+          if (g_str_equal (column.kind, "actions"))
+            g_array_append_val (records->columns, column);
+        }
     }
 }
