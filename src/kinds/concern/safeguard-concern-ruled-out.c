@@ -249,8 +249,13 @@ has_outside_reporter (const SafeguardConcernFile *file)
 static gboolean
 is_from_elsewhere (const SafeguardConcernFile *file)
 {
-  return get_latest (file, "normally-resident-here") == SAFEGUARD_TRUTH_ABSENT
-         || get_latest (file, "lives-in-another-area") == SAFEGUARD_TRUTH_PRESENT;
+  const SafeguardNode *lists = safeguard_node_get (file->rules->defaults, "no-danger-or-harm");
+
+  SAFEGUARD_NODE_FOREACH (answer, safeguard_node_get (lists, "from-elsewhere"))
+    if (get_latest (file, answer->key)
+        == (g_str_equal (answer->text, "yes") ? SAFEGUARD_TRUTH_PRESENT : SAFEGUARD_TRUTH_ABSENT))
+      return TRUE;
+  return FALSE;
 }
 
 /* The last entry that gives a lasting status, or NULL if the record reports anything else. */

@@ -208,13 +208,17 @@ is_followed_up (const SafeguardPlan *plan, const SafeguardRetraction *note)
   SafeguardHistory *history = plan->result->context.history;
   const GPtrArray *versions = safeguard_history_get_versions (history);
   const char *id = safeguard_event_get_id (note->event);
+  const char *fact
+      = file->danger != SAFEGUARD_NO_FACT
+            ? safeguard_vocabulary_get_fact (file->thresholds->vocabulary, (guint)file->danger)->id
+            : NULL;
 
   if (plan->status == SAFEGUARD_RECORD_STATUS_CLOSED && versions->len > note->n_versions)
     return TRUE;
   for (guint i = 0, position = find_position (history, note->event); i < versions->len; i++)
     {
       SafeguardEvent *event = versions->pdata[i];
-      const char *danger = safeguard_event_peek_particular (event, SAFEGUARD_FACT_DANGER);
+      const char *danger = fact != NULL ? safeguard_event_peek_particular (event, fact) : NULL;
 
       if (safeguard_history_find (history, safeguard_event_get_id (event)) == NULL)
         continue;
