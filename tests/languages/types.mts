@@ -53,8 +53,7 @@ import {Area} from 'libsafeguard';
 
 export async function listDue(): Promise<string[]> {
   const area: Area = await Area.open('leeds', {now: new Date()});
-  const level: number | null = area.findLevel(['neglect'], ['immediate-danger'], 7).level;
-  console.log(level);
+  area.findLevel(['neglect'], ['immediate-danger'], 7).level satisfies number | null;
   const incident = area.create('incident', 'r-1');
   const aware = incident.add('authority-aware', {at: '2026-12-12', by: 'local-authority'});
   incident.correct(aware, 'Wrong date entered', {at: '2026-12-21'});
@@ -62,7 +61,7 @@ export async function listDue(): Promise<string[]> {
   area.importRecord('incident', incident.events);
   area.create('incident').sync([{id: 1, type: 'authority-aware', at: '2026-12-21'}], {liveFrom: '2026-12-01'});
   area.listDue([incident], {owner: 'police'});
-  console.log(area.listDue([incident], {by: 'team'}).rows.map(row => row.last_seen));
+  area.listDue([incident], {by: 'team'}).rows.map(row => row.last_seen);
   // @ts-expect-error: a list has one owner
   area.listDue([incident], {owner: ['police']});
   // @ts-expect-error: there is no such kind
