@@ -63,7 +63,8 @@ MEMBERS: dict[str, Json] = {
     'type': {'description': 'The type of event, such as `authority-aware`. The route `describe` lists them.'},
     'fields': {'description': "The event's fields. A null is ignored, so use an empty string to remove a field. "
                               'For `load`, your own `x-` members of the record. '
-                              'For `update`, `accept` and `recorded-by`. For `sync`, those, `live-from`, `not-held` and `held`.'},
+                              'For `update`, `accept` and `recorded-by`. '
+                              'For `sync`, those, `live-from`, `not-held` and `held`.'},
     'corrects': {'description': 'The id of the event.'},
     'earlier': {'description': 'The text of an earlier result or calendar file, to find what has changed.'},
     'attribute': {'description': 'Return only this part, such as `levels` or `bodies`.'},

@@ -646,7 +646,8 @@ class Help(RecordTest):
             self.assertCountEqual(words.split(), expected, line)
 
     def test_the_lists_of_commands_are_current(self):
-        self.assertEqual(subprocess.call([sys.executable, ROOT / 'doc/scripts/command_index.py', PROGRAM, '--check']), 0)
+        script = ROOT / 'doc/scripts/command_index.py'
+        self.assertEqual(subprocess.call([sys.executable, script, PROGRAM, '--check']), 0)
 
 
 if __name__ == '__main__':

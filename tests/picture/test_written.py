@@ -145,7 +145,8 @@ class WrittenTest(unittest.TestCase):
         """Publication is due six months after the decision, and the report seven working days before that."""
         calendar = self.ask('diary', self.local_review(), '--at', '2026-12-20', '--ics').replace('\r\n ', '')
         titles = re.findall(r'DTSTART;VALUE=DATE:(\d+)\r\n.*?SUMMARY:([^:\r]+)', calendar, flags=re.S)
-        self.assertEqual([title for day, title in titles if day == '20270310'], ['Send a report (record r)', 'Replaced'])
+        self.assertEqual([title for day, title in titles if day == '20270310'],
+                         ['Send a report (record r)', 'Replaced'])
         self.assertIn('No longer due', [title for day, title in titles if day < '20260918'])
 
     def test_next_years_task_does_not_replace_this_years(self):
