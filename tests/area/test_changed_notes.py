@@ -333,11 +333,18 @@ class WrongPupil(unittest.TestCase):
 
     def test_withdrawn_danger_can_be_replaced_or_ruled_out(self):
         for entry, is_asked in ((('note', {'text': KNIFE}), False), (('facts', {'immediate-danger': 'no'}), False),
-                                (('facts', {'immediate-danger': 'unknown'}), True), (('facts', {'age': 10}), True)):
+                                (('facts', {'immediate-danger': 'unknown'}), True), (('facts', {'age': 10}), True),
+                                (('note', {'text': 'Mum rang about the school trip.'}), True)):
             record = self.start(KNIFE)
             record.retract('e2', 'Will retype')
             record.add(*entry)
             self.assertEqual(ASK in tasks(record), is_asked, entry)
+
+    def test_an_answer_about_this_child_does_not_end_the_check_for_another(self):
+        record = self.start(KNIFE)
+        record.retract('e2', 'Wrong pupil')
+        record.add('facts', immediate_danger='no')
+        self.assertIn(ASK, tasks(record))
 
     def test_any_other_report_keeps_its_work(self):
         for entry in (('facts', {'neglect': 'yes'}), ('facts', {'immediate-danger': 'unknown'}),

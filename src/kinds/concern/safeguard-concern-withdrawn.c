@@ -223,13 +223,14 @@ is_followed_up (const SafeguardPlan *plan, const SafeguardRetraction *note)
       if (safeguard_history_find (history, safeguard_event_get_id (event)) == NULL)
         continue;
       if (safeguard_event_is_note (event)
-          && (i >= note->n_versions || (i > position && suggests_danger (file, event))
+          && ((i > position && suggests_danger (file, event))
               || g_strcmp0 (
                      safeguard_event_peek_particular (event, SAFEGUARD_FIELD_NOTE_TEXT),
                      safeguard_event_peek_particular (note->event, SAFEGUARD_FIELD_NOTE_TEXT))
                      == 0))
         return TRUE;
-      if (danger != NULL && i > position
+      /* An answer about this child says nothing about the child whom the note was for. */
+      if (danger != NULL && i > position && !was_on_wrong_child (plan->result, note->event)
           && (safeguard_event_is_of_type (event, SAFEGUARD_EVENT_FACTS)
                   ? safeguard_word_to_answer (danger) >= 0
                   : g_strcmp0 (safeguard_note_review_get_note (event), id) == 0
