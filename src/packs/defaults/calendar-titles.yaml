@@ -21,7 +21,7 @@ tasks:
                         notification-sent-to-ofsted, ofsted-told, child-death-notified, lado-informed, fgm-report,
                         missing-from-school, private-fostering-notice, partners-aware]
   Ask for information: [information-requested]
-  Send information: [information-received]
+  Send information: [information-received, agency-return]
   Collect information: [returns-complete, facts-gathered]
   Sign-off: [partner-signed-off, rapid-review-signed-off, local-review-signed-off, action-plan-signed-off,
              report-endorsed]
