@@ -187,56 +187,215 @@ may_have_own_concern (const SafeguardConcernFile *file)
   return FALSE;
 }
 
-/* --- danger that may be typed again */
+/* --- danger or harm that may be typed again */
 
-static gboolean
-suggests_danger (const SafeguardConcernFile *file, SafeguardEvent *note)
+/* An entry that still stands. */
+typedef struct
 {
-  g_autoptr (SafeguardNotes) read = safeguard_stored_note_load_under (
-      file->result->context.policy, file->thresholds->vocabulary,
-      safeguard_event_peek_payload (note, NULL));
+  SafeguardEvent *event;
+  guint position;       /* see find_position() */
+  SafeguardNotes *read; /* NULL unless it is a note */
+} Entry;
 
-  return read != NULL && safeguard_stored_note_find_highest (read) == SAFEGUARD_LEADS_TO_DANGER;
+/* What is needed to decide whether a withdrawn note has been dealt with. */
+typedef struct
+{
+  SafeguardPlan *plan;
+  const SafeguardConcernFile *file;
+  GPtrArray *notes;  /* the SafeguardRetraction of each withdrawn note */
+  GHashTable *texts; /* from a withdrawn text to the last of those that has it */
+  GArray *entries;   /* of Entry */
+} Search;
+
+static SafeguardNotes *
+read_note (const SafeguardConcernFile *file, SafeguardEvent *note)
+{
+  return safeguard_stored_note_load_under (file->result->context.policy,
+                                           file->thresholds->vocabulary,
+                                           safeguard_event_peek_payload (note, NULL));
 }
 
-/* Whether the note was typed again, somebody has answered for its danger, or the case has closed
- * since it was withdrawn. */
-static gboolean
-is_followed_up (const SafeguardPlan *plan, const SafeguardRetraction *note)
+static const char *
+get_text (SafeguardEvent *note)
 {
-  const SafeguardConcernFile *file = safeguard_concern_peek_file (plan->result);
-  SafeguardHistory *history = plan->result->context.history;
-  const GPtrArray *versions = safeguard_history_get_versions (history);
-  const char *id = safeguard_event_get_id (note->event);
-  const char *fact
-      = file->danger != SAFEGUARD_NO_FACT
-            ? safeguard_vocabulary_get_fact (file->thresholds->vocabulary, (guint)file->danger)->id
-            : NULL;
+  const char *text = safeguard_event_peek_particular (note, SAFEGUARD_FIELD_NOTE_TEXT);
 
-  if (plan->status == SAFEGUARD_RECORD_STATUS_CLOSED && versions->len > note->n_versions)
-    return TRUE;
-  for (guint i = 0, position = find_position (history, note->event); i < versions->len; i++)
+  return text != NULL ? text : "";
+}
+
+static void
+clear_entry (gpointer data)
+{
+  g_autoptr (SafeguardNotes) read = g_steal_pointer (&((Entry *)data)->read);
+}
+
+/* The rules no longer see every review of a withdrawn note, so this reads the result's entries. */
+static GArray *
+list_entries (const SafeguardConcernFile *file)
+{
+  const GPtrArray *versions = safeguard_history_get_versions (file->result->context.history);
+  g_autoptr (GHashTable) positions = g_hash_table_new (g_str_hash, g_str_equal);
+  GArray *entries = g_array_new (FALSE, FALSE, sizeof (Entry));
+
+  g_array_set_clear_func (entries, clear_entry);
+  for (guint i = versions->len; i-- > 0;)
+    g_hash_table_insert (positions, (gpointer)safeguard_event_get_id (versions->pdata[i]),
+                         GUINT_TO_POINTER (i));
+  for (guint i = 0; i < file->result->entries->len; i++)
     {
-      SafeguardEvent *event = versions->pdata[i];
-      const char *danger = fact != NULL ? safeguard_event_peek_particular (event, fact) : NULL;
+      SafeguardEvent *event = file->result->entries->pdata[i];
+      Entry entry = {
+          event, GPOINTER_TO_UINT (g_hash_table_lookup (positions, safeguard_event_get_id (event))),
+          safeguard_event_is_note (event) ? read_note (file, event) : NULL};
 
-      if (safeguard_history_find (history, safeguard_event_get_id (event)) == NULL)
-        continue;
-      if (safeguard_event_is_note (event)
-          && ((i > position && suggests_danger (file, event))
-              || g_strcmp0 (
-                     safeguard_event_peek_particular (event, SAFEGUARD_FIELD_NOTE_TEXT),
-                     safeguard_event_peek_particular (note->event, SAFEGUARD_FIELD_NOTE_TEXT))
-                     == 0))
-        return TRUE;
-      /* An answer about this child says nothing about the child whom the note was for. */
-      if (danger != NULL && i > position && !was_on_wrong_child (plan->result, note->event)
-          && (safeguard_event_is_of_type (event, SAFEGUARD_EVENT_FACTS)
-                  ? safeguard_word_to_answer (danger) >= 0
-                  : g_strcmp0 (safeguard_note_review_get_note (event), id) == 0
-                        && !g_str_equal (danger, SAFEGUARD_REVIEW_UNSURE)))
+      g_array_append_val (entries, entry);
+    }
+
+  return entries;
+}
+
+/* Whether the record still has the same words, or they were withdrawn again later. */
+static gboolean
+has_copy (const Search *search, const SafeguardRetraction *note)
+{
+  for (guint i = 0; i < search->entries->len; i++)
+    {
+      SafeguardEvent *event = g_array_index (search->entries, Entry, i).event;
+
+      if (safeguard_event_is_note (event) && g_str_equal (get_text (event), get_text (note->event)))
         return TRUE;
     }
+
+  return g_hash_table_lookup (search->texts, get_text (note->event)) != note;
+}
+
+/* A hint names no fact, so any note that is as serious repeats it. */
+static gboolean
+repeats (const SafeguardNotes *read, const char *fact)
+{
+  SafeguardLeadsTo highest = safeguard_stored_note_find_highest (read);
+
+  for (guint i = 0; i < read->suggestions->len; i++)
+    {
+      const SafeguardSuggestion *one = read->suggestions->pdata[i];
+
+      if (one->said == SAFEGUARD_MENTION_STATED && g_strcmp0 (one->fact, fact) == 0)
+        return TRUE;
+    }
+
+  return g_strcmp0 (fact, safeguard_hint_get_fact (highest)) == 0
+         || (highest == SAFEGUARD_LEADS_TO_DANGER
+             && g_strcmp0 (fact, safeguard_hint_get_fact (SAFEGUARD_LEADS_TO_SIGN)) == 0);
+}
+
+static gboolean
+answers (SafeguardEvent *event, SafeguardEvent *note, const char *fact)
+{
+  const char *answer = safeguard_event_peek_particular (event, fact);
+
+  if (answer == NULL)
+    return FALSE;
+  if (safeguard_event_is_of_type (event, SAFEGUARD_EVENT_FACTS))
+    return safeguard_word_to_answer (answer) >= 0;
+
+  return g_strcmp0 (safeguard_note_review_get_note (event), safeguard_event_get_id (note)) == 0
+         && !g_str_equal (answer, SAFEGUARD_REVIEW_UNSURE);
+}
+
+/* Whether a note after @note reports @fact again. One with the words of another withdrawn note
+ * replaces only that note. */
+static gboolean
+is_repeated (const Search *search, SafeguardEvent *note, const char *fact)
+{
+  guint position = find_position (search->plan->result->context.history, note);
+
+  SAFEGUARD_ARRAY_FOREACH (const Entry, entry, search->entries)
+    if (entry->position > position && entry->read != NULL && repeats (entry->read, fact)
+        && !g_hash_table_contains (search->texts, get_text (entry->event)))
+      return TRUE;
+
+  return FALSE;
+}
+
+/* Whether an entry after @note is a person's answer for @fact. */
+static gboolean
+is_answered (const Search *search, SafeguardEvent *note, const char *fact)
+{
+  guint position = find_position (search->plan->result->context.history, note);
+
+  SAFEGUARD_ARRAY_FOREACH (const Entry, entry, search->entries)
+    if (entry->position > position && answers (entry->event, note, fact))
+      return TRUE;
+
+  return FALSE;
+}
+
+static gboolean
+leaves_danger (const Search *search, const SafeguardRetraction *note, const SafeguardNotes *read)
+{
+  const SafeguardPlan *plan = search->plan;
+  const char *fact = safeguard_hint_get_fact (SAFEGUARD_LEADS_TO_DANGER);
+
+  if (safeguard_stored_note_find_highest (read) != SAFEGUARD_LEADS_TO_DANGER
+      || (plan->status == SAFEGUARD_RECORD_STATUS_CLOSED
+          && safeguard_history_get_versions (plan->result->context.history)->len
+                 > note->n_versions))
+    return FALSE;
+
+  /* What is known about this child says nothing about the child whom the note was for. */
+  return was_on_wrong_child (plan->result, note->event)
+         || (!plan->answer.danger && !is_repeated (search, note->event, fact)
+             && !is_answered (search, note->event, fact));
+}
+
+/* Whether the case was closed by somebody who could read @note. */
+static gboolean
+was_closed_after (const Search *search, SafeguardEvent *note)
+{
+  guint position = find_position (search->plan->result->context.history, note);
+
+  if (search->plan->status != SAFEGUARD_RECORD_STATUS_CLOSED)
+    return FALSE;
+  for (guint i = 0; i < search->entries->len; i++)
+    {
+      const Entry *entry = &g_array_index (search->entries, Entry, i);
+
+      if (entry->position > position && safeguard_note_review_get_note (entry->event) == NULL
+          && !safeguard_event_is_of_type (entry->event, SAFEGUARD_EVENT_FACTS))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+static gboolean
+is_harm (SafeguardLeadsTo level)
+{
+  return level == SAFEGUARD_LEADS_TO_SIGN || level == SAFEGUARD_LEADS_TO_ENQUIRIES;
+}
+
+/* Later notes must repeat each harm that @note states. An answer for the first is enough, because
+ * whoever gave it knew of the allegation. */
+static gboolean
+leaves_harm (const Search *search, SafeguardEvent *note, const SafeguardNotes *read)
+{
+  g_autoptr (GPtrArray) facts = g_ptr_array_new ();
+
+  for (guint i = 0; i < read->suggestions->len; i++)
+    {
+      const SafeguardSuggestion *one = read->suggestions->pdata[i];
+
+      if (one->said == SAFEGUARD_MENTION_STATED && is_harm (one->leads_to))
+        g_ptr_array_add (facts, one->fact);
+    }
+  if (facts->len == 0 && is_harm (read->hint))
+    g_ptr_array_add (facts, (gpointer)safeguard_hint_get_fact (read->hint));
+  if (facts->len == 0 || was_on_wrong_child (search->plan->result, note)
+      || was_closed_after (search, note) || is_answered (search, note, facts->pdata[0]))
+    return FALSE;
+  for (guint i = 0; i < facts->len; i++)
+    if (!is_repeated (search, note, facts->pdata[i]))
+      return TRUE;
 
   return FALSE;
 }
@@ -265,6 +424,18 @@ static const SafeguardItemParts danger_check = {
     .stated_urgency = SAFEGUARD_URGENCY_TODAY,
 };
 
+static const SafeguardItemParts harm_check = {
+    .name = "Check whether a withdrawn note needs entering again",
+    .to_do_label = "If the withdrawn note is true of any child, enter it on their record. If not, "
+                   "mark this as done.",
+    .done_label = "Checked whether a withdrawn note needs entering again",
+    .headline = "A note was withdrawn. Check today whether it needs entering again.",
+    .brief = "Today: check a withdrawn note",
+    .why = "The note may have described harm, and nothing has replaced it.",
+    .urgency = SAFEGUARD_URGENCY_TODAY,
+    .stated_urgency = SAFEGUARD_URGENCY_TODAY,
+};
+
 /* Returns whether the task is open. Each note has at most one. */
 static gboolean
 add_check (SafeguardPlan *plan, SafeguardItemParts parts, SafeguardEvent *note)
@@ -286,26 +457,72 @@ add_check (SafeguardPlan *plan, SafeguardItemParts parts, SafeguardEvent *note)
       parts.done = safeguard_event_get_day_number (tick);
       parts.ended_by = safeguard_event_get_id (tick);
     }
-  else
-    plan->status = SAFEGUARD_RECORD_STATUS_OPEN;
   safeguard_plan_add (plan, &parts);
 
   return tick == NULL;
 }
 
-gboolean
-safeguard_concern_check_withdrawn_danger (SafeguardPlan *plan)
+/* Adds @check for the withdrawn note at @index if it needs it, and returns whether it is open. The
+ * task must not quote its note, so it has a number and a date if there are several. */
+static gboolean
+check_note (const Search *search, guint index, const SafeguardItemParts *check)
 {
+  const SafeguardRetraction *note = search->notes->pdata[index];
+  g_autoptr (SafeguardNotes) read = read_note (search->file, note->event);
+  SafeguardItemParts parts = *check;
+
+  if (read == NULL || has_copy (search, note)
+      || !(check == &danger_check ? leaves_danger (search, note, read)
+                                  : leaves_harm (search, note->event, read)))
+    return FALSE;
+
+  g_autofree char *day
+      = safeguard_day_number_to_text (safeguard_event_get_day_number (note->event));
+  g_autofree char *name
+      = g_strdup_printf ("%s (%u of %u)", parts.name, index + 1, search->notes->len);
+  g_autofree char *label = g_strdup_printf ("%s This is withdrawn note %u of %u, dated %s.",
+                                            parts.to_do_label, index + 1, search->notes->len, day);
+
+  if (search->notes->len > 1)
+    {
+      parts.name = name;
+      parts.to_do_label = label;
+    }
+
+  return add_check (search->plan, parts, note->event);
+}
+
+gboolean
+safeguard_concern_check_withdrawn_notes (SafeguardPlan *plan)
+{
+  SafeguardHistory *history = plan->result->context.history;
+
+  if (find_last_note (history) == NULL)
+    return FALSE;
+
   const SafeguardConcernFile *file = safeguard_concern_peek_file (plan->result);
-  const SafeguardRetraction *one, *last = NULL;
+  g_autoptr (GPtrArray) notes = g_ptr_array_new ();
+  g_autoptr (GHashTable) texts = g_hash_table_new (g_str_hash, g_str_equal);
+  g_autoptr (GArray) entries = list_entries (file);
+  const Search search = {plan, file, notes, texts, entries};
+  const SafeguardRetraction *one;
+  gboolean is_open = FALSE;
 
-  for (guint i = 0;
-       (one = safeguard_history_get_retraction (plan->result->context.history, i)) != NULL; i++)
-    if (safeguard_event_is_note (one->event) && suggests_danger (file, one->event))
-      last = one;
+  for (guint i = 0; (one = safeguard_history_get_retraction (history, i)) != NULL; i++)
+    if (safeguard_event_is_note (one->event))
+      {
+        g_ptr_array_add (notes, (gpointer)one);
+        g_hash_table_insert (texts, (gpointer)get_text (one->event), (gpointer)one);
+      }
+  /* Danger goes first. */
+  for (guint i = 0; i < notes->len; i++)
+    is_open |= check_note (&search, i, &danger_check);
+  for (guint i = 0; i < notes->len; i++)
+    is_open |= check_note (&search, i, &harm_check);
+  if (is_open)
+    plan->status = SAFEGUARD_RECORD_STATUS_OPEN;
 
-  return last != NULL && !plan->answer.danger && !is_followed_up (plan, last)
-         && add_check (plan, danger_check, last->event);
+  return is_open;
 }
 
 gboolean
@@ -319,10 +536,13 @@ safeguard_concern_propose_withdrawn (SafeguardPlan *plan)
     return FALSE;
   safeguard_ruling_fill_sources (SAFEGUARD_RULING (safeguard_result_get_concern (result)), answer);
   safeguard_ruling_omit_first_questions (SAFEGUARD_RULING (result));
-  if (safeguard_concern_check_withdrawn_danger (plan)
+  if (safeguard_concern_check_withdrawn_notes (plan)
       || (may_have_own_concern (file)
           && add_check (plan, concern_check, find_last_note (result->context.history)->event)))
-    return TRUE;
+    {
+      plan->status = SAFEGUARD_RECORD_STATUS_OPEN;
+      return TRUE;
+    }
   answer->headline = g_strdup ("The note was withdrawn, so there is nothing to do. If it was about "
                                "another child, add it to their record.");
   answer->brief = g_strdup ("Nothing is due");
