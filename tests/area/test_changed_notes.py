@@ -7,6 +7,9 @@ import safeguard
 CHECK = 'check-confirmation@e3'
 ASK = 'check-withdrawn-note'
 KNIFE = 'He has a knife and is attacking her right now'
+OVERDOSE = 'She has just taken an overdose and is unconscious'
+ABUSE = 'She told me her stepdad sexually abused her'
+LATE = 'She was late for school.'
 HIT = 'A pupil said her stepfather hit her.'
 CHANGES = {'retracted': lambda record: record.retract('e2', 'Wrong pupil'),
            'corrected': lambda record: record.correct('e2', 'Wrong text', text='She forgot her PE kit.')}
@@ -308,9 +311,69 @@ class WrongPupil(unittest.TestCase):
             record.retract('e2', reason)
             self.assertEqual((tasks(record), record.evaluate().status), (set(), 'closed'))
         for reason in 'Will retype', 'Not the wrong pupil', 'Wrong child named, will retype':
-            record = self.start()
-            record.retract('e2', reason)
-            self.assert_asks(record, 'next')
+            for text, urgency in (LATE, 'next'), (self.WORDS, 'today'):
+                record = self.start(text)
+                record.retract('e2', reason)
+                self.assert_asks(record, urgency)
+
+    def after_ordinary_note(self, *texts, reason='Will retype'):
+        record = self.start(LATE)
+        for note in [record.add('note', id=f'n{number}', text=text) for number, text in enumerate(texts, 1)]:
+            record.retract(note, reason)
+        return record
+
+    def checks(self, record):
+        return {item.id.split('@')[1]: item for item in record.evaluate().checklist
+                if item.id.startswith(ASK) and item.state == 'due'}
+
+    def test_withdrawn_harm_is_checked_today(self):
+        record = self.after_ordinary_note(ABUSE)
+        self.assertEqual(self.checks(record)['n1'].urgency, 'today')
+        self.assertIn(f'{ASK}@n1', [step.checklist_id for step in record.evaluate().summary.steps])
+        self.assertNotIn('sexual', record.evaluate().summary.to_text())
+        self.assertFalse(self.checks(self.after_ordinary_note('She forgot her PE kit.')))
+
+    def test_only_the_same_harm_replaces_it(self):
+        for entry, is_asked in ((('note', {'text': ABUSE}), False), (('facts', {'sexual-abuse': 'yes'}), False),
+                                (('note', {'text': 'She said that her stepdad has sexually abused her.'}), False),
+                                (('note', {'text': 'Mum rang about the school trip.'}), True),
+                                (('note', {'text': 'He has an unexplained bruise.'}), True),
+                                (('facts', {'immediate-danger': 'no'}), True)):
+            record = self.after_ordinary_note(ABUSE)
+            record.add(*entry)
+            self.assertEqual(ASK in tasks(record), is_asked, entry)
+
+    def test_a_confirmed_note_is_asked_about_once(self):
+        record = self.confirm(child_told='confirmed')
+        record.retract('e2', 'Will retype')
+        self.assertEqual({ASK, CHECK} & tasks(record), {CHECK})
+        answer(record, 'rejected', 'sexual-abuse')
+        answer(record, 'rejected')
+        self.assertFalse({ASK, CHECK} & tasks(record))
+
+    def test_harm_on_the_wrong_pupil_leaves_no_task(self):
+        record = self.after_ordinary_note(ABUSE, reason='Wrong pupil')
+        self.assertEqual(tasks(record), tasks(self.start(LATE)))
+        self.assertFalse(self.names_it(record))
+
+    def test_each_withdrawn_note_has_its_own_check(self):
+        for reason, expected in ('Will retype', {'n1', 'n2', 'n3'}), ('Wrong pupil', {'n1', 'n2'}):
+            record = self.after_ordinary_note(KNIFE, OVERDOSE, ABUSE, reason=reason)
+            checks = self.checks(record)
+            self.assertEqual(set(checks), expected)
+            self.assertEqual(len({item.to_do_label for item in checks.values()}), len(expected))
+            record.add('step-done', checks['n2'].fields)
+            self.assertEqual(set(self.checks(record)), expected - {'n2'})
+        self.assertEqual(set(self.checks(self.after_ordinary_note(KNIFE, KNIFE))), {'n2'})
+
+    def test_withdrawn_danger_comes_before_withdrawn_harm(self):
+        record = self.after_ordinary_note(ABUSE, KNIFE)
+        self.assertEqual(record.evaluate().summary.steps[0].checklist_id, f'{ASK}@n2')
+
+    def test_typing_one_note_again_leaves_the_other(self):
+        record = self.after_ordinary_note(KNIFE, OVERDOSE)
+        record.add('note', text=OVERDOSE)
+        self.assertEqual(set(self.checks(record)), {'n1'})
 
     def test_an_earlier_concern_stays(self):
         for day, expected in ('2027-01-27', ASK), ('2027-01-26', 'find-out'):
@@ -338,7 +401,9 @@ class WrongPupil(unittest.TestCase):
             record = self.start(KNIFE)
             record.retract('e2', 'Will retype')
             record.add(*entry)
-            self.assertEqual(ASK in tasks(record), is_asked, entry)
+            self.assertEqual(any('999' in item.to_do_label for item in self.checks(record).values()), is_asked, entry)
+            # The attack is still missing from the record, even if the danger has passed.
+            self.assertEqual(ASK in tasks(record), entry[1].get('text') != KNIFE, entry)
 
     def test_an_answer_about_this_child_does_not_end_the_check_for_another(self):
         record = self.start(KNIFE)
@@ -360,6 +425,27 @@ class WrongPupil(unittest.TestCase):
         record = self.confirm()
         record.add('step-done', step='fgm-report@e3')
         self.assertNotIn('fgm', self.withdraw(record).document('record', 'html').decode().lower())
+        record.erase('e2', 'Wrong pupil')
+        self.assertNotIn('fgm', record.document('record', 'html').decode().lower())
+
+    def test_a_screen_is_told_what_to_leave_out(self):
+        def hidden():
+            return safeguard.Door().ask('record-evaluate', policy='leeds', now='2027-01-28T12:00',
+                                        input_text=record.to_json(), with_checklist=True).get('withdrawn_fields')
+
+        record = self.confirm()
+        record.add('step-done', id='tick', step='fgm-report@e3')
+        record.add('step-done', step='find-out@e1')
+        self.assertIsNone(hidden())
+        record.retract('e2', 'Wrong pupil')
+        self.assertNotIn('e3', hidden() or {})
+        no = answer(record, 'rejected', 'sexual-abuse')
+        expected = {'e3': ['sexual-abuse'], 'tick': ['step'], no: ['sexual-abuse']}
+        self.assertEqual(hidden(), expected)
+        record.retract('e3', 'Wrong pupil')
+        self.assertEqual(hidden(), expected)
+        record.erase('e2', 'Wrong pupil')
+        self.assertEqual(hidden(), {'tick': ['step']})
 
 
 class DatedAfterItsMeeting(unittest.TestCase):

@@ -6,3 +6,5 @@
 
 /* From the id of each entry that has any to their names, which end in NULL. (transfer full) */
 GHashTable *safeguard_withdrawn_fields_index (SafeguardResult *result);
+/* Writes them as the member "withdrawn_fields", if there are any. */
+void safeguard_withdrawn_fields_write (SafeguardResult *result, SafeguardJson *json);

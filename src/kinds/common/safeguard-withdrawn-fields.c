@@ -2,6 +2,7 @@
 #include "safeguard-withdrawn-fields-private.h"
 
 #include "safeguard-casework-private.h"
+#include "safeguard-erasure-private.h"
 #include "safeguard-history-index-private.h"
 #include "safeguard-note-review-private.h"
 #include "safeguard-plain-notes-private.h"
@@ -52,10 +53,12 @@ add_answers (SafeguardEvent *review, GHashTable *reviewed, GPtrArray *names)
     }
 }
 
-/* The ids of the retracted notes, and of their reviews. (transfer container) */
+/* The ids of the retracted notes, and of their reviews. An erased entry no longer says what it was,
+ * so it counts too. (transfer container) */
 static GHashTable *
-list_withdrawn_reports (SafeguardHistory *history)
+list_withdrawn_reports (SafeguardResult *result)
 {
+  SafeguardHistory *history = result->context.history;
   const GPtrArray *versions = safeguard_history_get_versions (history);
   GHashTable *ids = g_hash_table_new (g_str_hash, g_str_equal);
   const SafeguardRetraction *one;
@@ -63,6 +66,9 @@ list_withdrawn_reports (SafeguardHistory *history)
   for (guint i = 0; (one = safeguard_history_get_retraction (history, i)) != NULL; i++)
     if (safeguard_event_is_note (one->event))
       g_hash_table_add (ids, (gpointer)safeguard_event_get_id (one->event));
+  for (guint i = 0; i < result->log->len; i++)
+    if (safeguard_event_is_erasure (result->log->pdata[i]))
+      g_hash_table_add (ids, (gpointer)safeguard_event_get_id (result->log->pdata[i]));
   for (guint i = 0; i < versions->len; i++)
     {
       const char *note = safeguard_note_review_get_note (versions->pdata[i]);
@@ -92,16 +98,35 @@ names_withdrawn_task (SafeguardResult *result, SafeguardEvent *event, GHashTable
                                                has_id, NULL);
 }
 
+/* The current entries, and those retracted entries that can repeat a withdrawn note. A screen lists
+ * them among the corrections. (transfer container) */
+static GPtrArray *
+list_entries (SafeguardResult *result, GHashTable *reports)
+{
+  GPtrArray *entries = g_ptr_array_new ();
+  const SafeguardRetraction *one;
+
+  g_ptr_array_extend (entries, result->entries, NULL, NULL);
+  for (guint i = 0; (one = safeguard_history_get_retraction (result->context.history, i)) != NULL;
+       i++)
+    if (safeguard_note_review_get_note (one->event) == NULL
+        || g_hash_table_contains (reports, safeguard_note_review_get_note (one->event)))
+      g_ptr_array_add (entries, one->event);
+
+  return entries;
+}
+
 GHashTable *
 safeguard_withdrawn_fields_index (SafeguardResult *result)
 {
   g_autoptr (GHashTable) reviewed = index_reviewed_facts (result->context.history);
-  g_autoptr (GHashTable) reports = list_withdrawn_reports (result->context.history);
+  g_autoptr (GHashTable) reports = list_withdrawn_reports (result);
+  g_autoptr (GPtrArray) entries = list_entries (result, reports);
   GHashTable *index = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, g_free);
 
-  for (guint i = 0; i < result->entries->len; i++)
+  for (guint i = 0; i < entries->len; i++)
     {
-      SafeguardEvent *event = result->entries->pdata[i];
+      SafeguardEvent *event = entries->pdata[i];
       g_autoptr (GPtrArray) names = g_ptr_array_new_null_terminated (0, NULL, TRUE);
 
       if (safeguard_note_review_get_note (event) != NULL)
@@ -114,4 +139,25 @@ safeguard_withdrawn_fields_index (SafeguardResult *result)
     }
 
   return index;
+}
+
+void
+safeguard_withdrawn_fields_write (SafeguardResult *result, SafeguardJson *json)
+{
+  g_autoptr (GHashTable) index = safeguard_withdrawn_fields_index (result);
+
+  if (g_hash_table_size (index) == 0)
+    return;
+  safeguard_json_set_name (json, "withdrawn_fields");
+  safeguard_json_begin_object (json);
+  for (guint i = 0; i < result->log->len; i++)
+    {
+      const char *id = safeguard_event_get_id (result->log->pdata[i]);
+      const char *const *names = g_hash_table_lookup (index, id);
+
+      if (names != NULL)
+        safeguard_json_add_texts (json, id, names);
+      g_hash_table_remove (index, id);
+    }
+  safeguard_json_end_object (json);
 }
