@@ -24,7 +24,7 @@ FIXED_CHOICES = {'action-moderated.outcome', 'attended.as', 'council-involved.ro
                  'hold-reviewed.waiting-for', 'panel-answered.outcome', 'put-on-hold.waiting-for',
                  'recommendation-made.recommendation', 'referral-details.consent'}
 # Fields that the library accepts but leaves out of forms. "*" is a council's own fact, voter or standard.
-ON_ANY_EVENT = 'id recorded-by time strand under latest suggested-by note approval-offered duties-shown'
+ON_ANY_EVENT = 'id recorded-by time strand under latest suggested-by note'
 ON_FUND_EVENTS = 'currency generated source digest outcome'
 GOVERNANCE = '''covers-joint-working covers-commissioning-reviews covers-scrutiny covers-leaders covers-boundaries
     covers-agencies covers-education covers-residential-settings covers-sharing covers-use-of-data

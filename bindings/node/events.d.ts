@@ -75,7 +75,7 @@ export {};
 
 // Written by ./run event-types. Do not edit.
 type Common = Record<'at', 'date'> & Record<'id' | 'recorded-by' | 'time' | 'strand' | 'under' | 'latest' |
-  'suggested-by' | 'note' | 'approval-offered' | 'duties-shown', 'any'>;
+  'suggested-by' | 'note', 'any'>;
 interface Events extends
   Record<'absence-reported' | 'abuse' | 'abuse-linked-to-faith-or-belief' | 'abuse-or-neglect-known-or-suspected' |
     'abuse-suspected' | 'acknowledged' | 'action-plan-agreed' | 'action-plan-required' | 'action-plan-submitted' |

@@ -19,8 +19,6 @@ typedef struct
 {
   const char *kind, *id, *status, *urgency, *level, *level_name, *duty, *duty_name;
   const char *suggested_level, *suggested_level_name, *tell_family, *library_version;
-  gboolean lacks_suggestion;                /* it was written before version 1.8 */
-  const char *reached_level, *level_in_1_7; /* what older versions would give as the level */
   gboolean danger;
   GArray *items; /* of SafeguardBriefItem */
 } SafeguardBrief;

@@ -33,8 +33,6 @@ set_levels (SafeguardBrief *self, SafeguardLevelRuling *concern)
   SafeguardLevel *level = safeguard_level_ruling_peek_brief_level (concern);
   SafeguardLevel *suggested = safeguard_level_ruling_get_suggested_level (concern);
 
-  self->reached_level = get_level_id (safeguard_level_ruling_get_level (concern));
-  self->level_in_1_7 = get_level_id (level);
   self->suggested_level = get_level_id (suggested);
   self->suggested_level_name = suggested != NULL ? safeguard_level_get_name (suggested) : NULL;
   if (level == NULL || safeguard_level_ruling_is_below_suggestion (concern))
@@ -131,34 +129,23 @@ read_tell_family (const SafeguardNode *summary)
              : safeguard_enum_get_id (SAFEGUARD_TYPE_TELL_FAMILY, SAFEGUARD_TELL_FAMILY_NOT_STATED);
 }
 
-/* Before then, only the JSON interface gave its @version. */
-static gboolean
-is_before_1_8 (const char *version)
-{
-  guint major, minor;
-
-  return version == NULL || sscanf (version, "%4u.%4u", &major, &minor) != 2
-         || (major == 1 && minor < 8);
-}
-
 gboolean
 safeguard_brief_read (SafeguardBrief *self, const SafeguardNode *root, GError **error)
 {
   const SafeguardNode *summary = safeguard_node_get (root, "summary");
 
-  *self = (SafeguardBrief){
-      .kind = safeguard_node_say (root, "kind"),
-      .id = safeguard_node_say (root, "id"),
-      .status = safeguard_node_say (root, "status"),
-      .urgency = safeguard_node_say (summary, "urgency"),
-      .level = safeguard_node_say (root, "level"),
-      .duty = safeguard_node_say (root, "duty"),
-      .suggested_level = safeguard_node_say (root, "suggested_level"),
-      .tell_family = read_tell_family (summary),
-      .library_version = safeguard_node_say (root, "library_version"),
-      .lacks_suggestion = is_before_1_8 (safeguard_node_say (root, "library_version")),
-      .danger = g_strcmp0 (safeguard_node_say (summary, "danger"), "true") == 0,
-      .items = g_array_new (FALSE, FALSE, sizeof (SafeguardBriefItem))};
+  *self
+      = (SafeguardBrief){.kind = safeguard_node_say (root, "kind"),
+                         .id = safeguard_node_say (root, "id"),
+                         .status = safeguard_node_say (root, "status"),
+                         .urgency = safeguard_node_say (summary, "urgency"),
+                         .level = safeguard_node_say (root, "level"),
+                         .duty = safeguard_node_say (root, "duty"),
+                         .suggested_level = safeguard_node_say (root, "suggested_level"),
+                         .tell_family = read_tell_family (summary),
+                         .library_version = safeguard_node_say (root, "library_version"),
+                         .danger = g_strcmp0 (safeguard_node_say (summary, "danger"), "true") == 0,
+                         .items = g_array_new (FALSE, FALSE, sizeof (SafeguardBriefItem))};
 
   return (g_strcmp0 (safeguard_node_say (root, FORMAT_KEY), "1") == 0 && self->status != NULL
           && self->urgency != NULL && read_items (self, safeguard_node_get (root, "checklist")))

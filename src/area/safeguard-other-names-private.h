@@ -5,8 +5,7 @@
 #include "safeguard-kind-private.h"
 
 /* The choice of @field for which @value is another name, or NULL. */
-const char *safeguard_other_names_find_choice (SafeguardPolicy *policy,
-                                               const SafeguardField *field,
+const char *safeguard_other_names_find_choice (const SafeguardField *field,
                                                const SafeguardNode *value);
 /* The doubtful name that an entry uses for its type or for a choice, or NULL. @type is as it was
  * typed, and @given has the entry's fields. Both may be NULL, and so may @kind. (transfer full) */

@@ -267,17 +267,12 @@ compare_items (GArray *earlier, GArray *later, gboolean with_owners, GPtrArray *
       add (out, "gone", &olds[i], olds[i].state, NULL, "No longer listed", NULL);
 }
 
-/* Where there is no level, the suggested one takes its place. An older brief has no suggestion, so
- * it is compared with the level that its version would give. */
+/* Where there is no level, the suggested one takes its place. */
 static void
 compare_level (const SafeguardBrief *earlier, const SafeguardBrief *now, GPtrArray *out)
 {
   const char *before = earlier->level != NULL ? earlier->level : earlier->suggested_level;
 
-  if (earlier->lacks_suggestion
-      && (g_strcmp0 (earlier->level, now->level_in_1_7) == 0
-          || g_strcmp0 (earlier->level, now->reached_level) == 0))
-    return;
   if (now->level != NULL)
     add (out, "level", NULL, before, now->level, "Level", now->level_name);
   else if (now->suggested_level != NULL)

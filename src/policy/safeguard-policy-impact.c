@@ -193,23 +193,6 @@ fill_row (SafeguardPolicyImpact *self, guint row, GHashTable *counts)
         = GPOINTER_TO_UINT (g_hash_table_lookup (counts, g_tree_node_key (node)));
 }
 
-/* The default threshold was 5 in version 1.2, and a higher threshold can show a cell that a lower
- * one hides. Someone may have both tables of the same cases, so hide the cells that either would.
- */
-static void
-suppress (SafeguardCountTable *table, gint64 threshold)
-{
-  guint n_cells = (table->n_rows + 1) * (table->n_columns + 1);
-  g_autofree gboolean *earlier = g_new0 (gboolean, n_cells);
-  SafeguardCountTable same = {table->n_rows, table->n_columns, table->counts, earlier};
-
-  if (threshold == SAFEGUARD_DEFAULT_THRESHOLD)
-    safeguard_count_table_suppress (&same, threshold - 1);
-  safeguard_count_table_suppress (table, threshold);
-  for (guint i = 0; i < n_cells; i++)
-    table->suppressed[i] |= earlier[i];
-}
-
 static void
 publish (SafeguardPolicyImpact *self)
 {
@@ -223,7 +206,7 @@ publish (SafeguardPolicyImpact *self)
        node = g_tree_node_next (node))
     fill_row (self, row++, g_tree_node_value (node));
   safeguard_count_table_add_up (self->table);
-  suppress (self->table, self->threshold);
+  safeguard_count_table_suppress (self->table, self->threshold);
 }
 
 /**

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The jobs outside children's social care that have been accepted as roles since version 1.11. */
+/* The jobs outside children's social care that are accepted as roles. */
 #pragma once
 
 #include <glib.h>

@@ -45,8 +45,7 @@ class RetriesTest(unittest.TestCase):
     def test_what_an_earlier_version_worked_out_is_not_compared(self):
         record = create(EVENTS)
         for event in record['events']:
-            for name in 'text-read', 'approval-offered':
-                event.pop(name, None)
+            event.pop('text-read', None)
         record['events'][1] |= {'suggested': [], 'reading': {'understood': False}}
         self.assertEqual(self.find_code(record, events=EVENTS), 'duplicate-event')
         for change in {}, {'text': 'Bruises on one arm.'}, {'newConcern': True}, {'suggested': ['overdose']}:

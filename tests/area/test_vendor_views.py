@@ -89,15 +89,14 @@ class Changes(unittest.TestCase):
         self.assertIn(('level', 'model-early-help', 'model-child-in-need'), changes(record, brief))
         self.assertEqual(changes(record, brief_of(record)), [])
 
-    def test_an_older_brief_gives_no_false_change(self):
+    def test_an_older_brief_can_be_compared(self):
         record = make('concern', BELOW_SUGGESTION, council='rutland')
         brief = {**brief_of(record), 'level': 'model-early-help'}
         for name in 'suggested_level', 'suggested_level_name', 'library_version', 'packs_version':
             del brief[name]
         for item in brief['checklist']:
             item['who'] = 'the same people, in other words'
-        self.assertEqual(changes(record, brief), [])
-        self.assertEqual(changes(record, {**brief, 'library_version': '1.7.0'}), [])
+        self.assertEqual([change[0] for change in changes(record, brief)], ['level'])
         record.add('facts', sexual_abuse=True)
         self.assertEqual(changes(record, brief)[0][0], 'family')
 

@@ -61,7 +61,6 @@ class Calendar(unittest.TestCase):
             self.record.add('facts', in_area=True)
         events = calendar(self.record)
         self.assertEqual((events[self.police], events[self.school]), (None, '20270103'))
-        self.assertIsNone(events[old_uid('agency-return', 2)])
 
     def test_each_council_keeps_its_own_region(self):
         for area, timescale in (('rutland', 'model-stage-1'), ('camden', 'professionals-agree'),

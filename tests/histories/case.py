@@ -10,7 +10,7 @@ A history is a list of moves. Most are an event and its fields, such as `facts n
     correct ID FIELDS    corrects an entry
     retract ID           retracts one
     move COUNCIL         transfers the record
-    stored-by-1.4        makes the decisions so far look as version 1.4 stored them
+    stored-by-1.15       gives the closures so far a field that version 1.15 stored
     saved-in-a-file      removes the times at which the entries so far were recorded
 """
 import copy
@@ -110,8 +110,9 @@ class Case:
         steps = self.before.list_steps(name, words)
         MovingArea.now = self.now = self.now + timedelta(days=int(words[0]) if name == 'wait' else 0)
         text = self.record.to_json()
-        if name == 'stored-by-1.4':
+        if name == 'stored-by-1.15':
             text = re.sub(r',"approval-offered":[^,}]+', '', text)
+            text = re.sub(r'"type":"(case-closed|no-further-action)"', r'\g<0>,"approval-offered":true', text)
         elif name == 'saved-in-a-file':
             text = re.sub(r',"recorded":[^,}]+', '', text)
         self.record = self.record.area.load(text)
@@ -122,7 +123,7 @@ class Case:
             getattr(self.record, name)(words[0], 'Entered wrongly', parse_fields(words[1:]))
         elif name == 'move':
             self.record = open_area(words[0], self.packs).transfer(self.record)
-        elif name not in ('wait', 'stored-by-1.4', 'saved-in-a-file'):
+        elif name not in ('wait', 'stored-by-1.15', 'saved-in-a-file'):
             fields = parse_fields(words)
             # An earlier release may not have this field.
             if 'covers' in fields and 'covers' not in describe(name)['properties']:

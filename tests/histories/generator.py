@@ -145,7 +145,7 @@ class Author:
                           f'correct {self.pick(self.reports)} {self.pick(SIGNS)}'])
 
     def rare_move(self):
-        return self.pick(['move leeds', 'stored-by-1.4'])
+        return self.pick(['move leeds', 'stored-by-1.15'])
 
     def enter(self, moves):
         """Writes out each tick, so that every release plays the same entries. A rejected entry is left out."""

@@ -261,10 +261,10 @@ class Closure(HistoryTest):
         self.expect('open plan-discharge', TEEN, NEED_PLAN, 'facts in-mental-health-unit; case-closed')
 
     def test_a_closure_from_an_earlier_version_answers_no_more(self):
-        refused = 'contact-received; no-further-action; stored-by-1.4; wait 300'
+        refused = 'contact-received; no-further-action; stored-by-1.15; wait 300'
         self.expect('urgent decide-on-harm manager-review', f'{COUNCIL} domestic-abuse', refused)
         self.expect('urgent decide-on-harm', f'{COUNCIL} domestic-abuse; facts sexual-abuse', refused)
-        self.expect('urgent', COUNCIL, NEED_PLAN, 'facts domestic-abuse; case-closed; stored-by-1.4')
+        self.expect('urgent', COUNCIL, NEED_PLAN, 'facts domestic-abuse; case-closed; stored-by-1.15')
 
 
 class Stages(HistoryTest):

@@ -274,12 +274,12 @@ class EveryRecord(HistoryTest):
     UNSEEN = f'{COUNCIL} neglect; referral-received; assessment-started; wait 1; case-closed'
 
     def test_a_record_without_the_markers_needs_a_manager(self):
-        for stored in '', 'stored-by-1.4', f'stored-by-1.4; {OLD}':
+        for stored in '', 'stored-by-1.15', f'stored-by-1.15; {OLD}':
             self.expect('open manager-review', self.UNSEEN, stored)
 
     def test_the_markers_are_saved_as_they_were(self):
         case = play(self.UNSEEN, 'became-looked-after')
-        for text in case.record.to_json(), case.then('stored-by-1.4').record.to_json():
+        for text in case.record.to_json(), case.then('stored-by-1.15').record.to_json():
             self.assertEqual(case.record.area.load(text).to_json(), text)
 
     def test_another_agency_cannot_approve(self):

@@ -83,12 +83,22 @@ class ChoicesTest(Case):
         self.assertEqual(event['placement-type'], 'temporary-carer')
         self.assertEqual(store('concern', 'judgement', duty='Section 47', by='a', reason='b')['duty'], 'section-47')
 
-    def test_a_job_is_stored_as_its_role(self):
-        for job, role in (('housing officer', 'professional'), ('Probation Officer', 'professional'),
-                          ('paediatrician', 'nurse'), ('SENCO', 'teacher')):
+    def test_a_job_is_stored_as_it_was_typed(self):
+        for job in 'housing officer', 'Probation Officer', 'paediatrician', 'SENCO':
             with self.subTest(job):
                 event = store('concern', 'facts', reporter=job, record_keeper=job)
-                self.assertEqual((event['reporter'], event['record-keeper']), (role, role))
+                self.assertEqual((event['reporter'], event['record-keeper']), (job, job))
+
+    def test_a_job_gets_the_advice_for_its_role(self):
+        def advise(who):
+            record = safeguard.Area.open('leeds', now='2026-12-01T10:00').create('concern', 'c')
+            record.add('facts', reporter=who, record_keeper=who, neglect=True)
+            result = record.evaluate()
+            return str(result.summary), [task.id for task in result.checklist]
+
+        for job, role in (('housing officer', 'professional'), ('Probation Officer', 'professional'),
+                          ('paediatrician', 'nurse'), ('SENCO', 'teacher')):
+            self.assertEqual(advise(job), advise(role), job)
 
     def test_doubtful_words_still_ask(self):
         for job in ('team manager', 'manager', 'family support worker'):

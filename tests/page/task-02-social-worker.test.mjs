@@ -76,7 +76,7 @@ task('a duty social worker wants Kent’s level, and a record', () => pages, asy
     {type: 'note-reviewed', note: 'e2', neglect: 'confirmed', ...by},
     {type: 'facts', 'likely-significant-harm': 'yes', ...by},
     {type: 'judgement', level: '3', by: 'social worker', reason: REASON, ...by, 'level-id': 'intensive-support',
-      'level-name': 'Intensive Support', 'level-duty': 'section-17', 'level-response': 'child-in-need', 'approval-offered': true}]);
+      'level-name': 'Intensive Support', 'level-duty': 'section-17', 'level-response': 'child-in-need'}]);
   const command = JSON.parse(execFileSync(process.env.SAFEGUARD, ['assess', await pages.file(name, text), '--at', '2026-12-24T05:40', '--json']));
   assert.deepEqual([command.summary.headline, command.result.level.number], [headline, 4]);
 

@@ -141,12 +141,12 @@ class WrittenTest(unittest.TestCase):
                 for row in picture.iter(f'{SVG}g') if row.get('role') == 'listitem'}
         self.assertEqual(bars['The report is shared with the family'] + 1, bars['The local review is published'])
 
-    def test_a_calendar_says_that_the_date_of_an_open_task_was_replaced(self):
+    def test_a_calendar_has_one_event_for_an_open_task(self):
         """Publication is due six months after the decision, and the report seven working days before that."""
         calendar = self.ask('diary', self.local_review(), '--at', '2026-12-20', '--ics').replace('\r\n ', '')
         titles = re.findall(r'DTSTART;VALUE=DATE:(\d+)\r\n.*?SUMMARY:([^:\r]+)', calendar, flags=re.S)
-        self.assertEqual([title for day, title in titles if day == '20270310'],
-                         ['Send a report (record r)', 'Replaced'])
+        on_due_date = [title for day, title in titles if day == '20270310']
+        self.assertEqual(on_due_date, ['Send a report (record r)'])
         self.assertIn('No longer due', [title for day, title in titles if day < '20260918'])
 
     def test_next_years_task_does_not_replace_this_years(self):

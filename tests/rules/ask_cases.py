@@ -80,7 +80,7 @@ def list_events():
 def make_move(text):
     """Makes a valid move from the words of a condition, or returns '' if none is an event or a field."""
     words = text.split()
-    if words[0] in ('wait', 'tick', 'reopen', 'correct', 'retract', 'move', 'stored-by-1.4'):
+    if words[0] in ('wait', 'tick', 'reopen', 'correct', 'retract', 'move', 'stored-by-1.15'):
         return text
     if words[0] == 'transferred':
         return 'move leeds'

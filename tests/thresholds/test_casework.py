@@ -150,8 +150,8 @@ class Closures(unittest.TestCase):
         closure = case.add('referral-received referral-decided assessment-completed case-closed')
         self.assertEqual(case.urgent, {f'manager-review@{closure}'})
         stored = json.loads(case.record.to_json())
-        for event in stored['events']:
-            event.pop('approval-offered', None)
+        self.assertNotIn('approval-offered', stored['events'][-1])
+        stored['events'][-1]['approval-offered'] = True
         self.assertEqual(case.record.area.load(stored).evaluate().status, 'open')
 
 

@@ -206,7 +206,9 @@ class CareDeadlines(unittest.TestCase):
 
     def test_a_placement_binds_whichever_program_stored_it(self):
         case = placed_live()
-        case.record = case.record.area.load(re.sub(r',"duties-shown":[^,}]+', '', case.record.to_json()))
+        case.record = case.record.area.load(re.sub(r'"type":"became-looked-after"', r'\g<0>,"duties-shown":true',
+                                                   case.record.to_json()))
+        self.assertIn('duties-shown', case.record.to_json())
         case.on('2025-03-25').add('looked-after-child-visited')
         self.assertEqual([case.tasks[name].state for name in ('placement-plan', 'care-plan')], ['overdue', 'overdue'])
 

@@ -2,7 +2,7 @@
 # Written by ./run event-types. Do not edit.
 """The national and model events, and their fields by type."""
 COMMON = {'date': 'at',
-          'any': 'id recorded-by time strand under latest suggested-by note approval-offered duties-shown'}
+          'any': 'id recorded-by time strand under latest suggested-by note'}
 SPELLINGS = {
     'accepted|returned':
         'returned-for-more-work-or-evidence',

@@ -86,7 +86,7 @@ safeguard_process_item_repeat (SafeguardItemParts *parts, gboolean is_current)
 }
 
 /* An act's `x-safeguard-due-on` names a field that another act requires, and that may not be a
- * date. The key is private. Older libraries ignore it, but would reject `due-for` on text. */
+ * date. Published packs that can be pinned have this key, and `due-for` needs a date. */
 static const char *
 find_text_field (const SafeguardActRule *from, const char *due_on)
 {
