@@ -484,17 +484,17 @@ class Impact(CommandTest):
                                      '--facts', facts), 'out-of-range', threshold, '1', '1000')
 
 
-# A key that this version does not know, such as one of a later version has.
+# A pack with keys of its own.
 LATER = """safeguard-pack: 1
 id: town-1
 area: town
-in-force: {from: 2019-01-01, to: 2019-12-31, later: 1}
+in-force: {from: 2019-01-01, to: 2019-12-31, x-later: 1}
 sources: {doc: {title: A document}}
 facts: {visits: {ask: "How many?", type: number, least: 0, cite: {document: doc}}}
 thresholds:
   levels: [{number: 1, id: one, name: One, cite: {document: doc}}]
   table: {rows: [{id: a, when: {visits: {at-least: 2%s}}, then: {level: 1}, cite: {document: doc}}]}
-  consent: {says: with their consent, later: 1, cite: {document: doc}}
+  consent: {says: with their consent, x-later: 1, cite: {document: doc}}
 """
 
 
@@ -507,6 +507,11 @@ class LaterKeys(CommandTest):
         self.assertIn('with their consent', json.dumps(ruling))
         status, out, _ = self.run_command('assess', *options, '--on', '2020-01-01', '--json', '--no-model', case)
         self.assertEqual((status, json.loads(out)['error']['code']), (1, 'no-edition'))
+
+    def test_one_that_may_hold_a_rule_is_refused(self):
+        options = ('--packs', self.file('town.yaml', LATER.replace('x-later', 'later') % ''), '--policy', 'town')
+        case = self.file('case.json', '{"facts": {"visits": 2}}')
+        self.assert_refused(('assess', *options, '--on', '2019-10-01', case), 'unknown-key')
 
     def test_one_in_a_condition_is_refused_since_it_would_change_the_answer(self):
         options = ('--packs', self.file('town.yaml', LATER % ', unless: 3'), '--policy', 'town')
