@@ -9,8 +9,6 @@
 #include "safeguard-name-key-private.h"
 #include "safeguard-vote-steps-private.h"
 
-#define DECISIONS_KEY "safeguard-linked-decisions"
-
 static gboolean
 is_confirmation (SafeguardEvent *event)
 {
@@ -261,35 +259,35 @@ may_confirm (const SafeguardMeetingRuling *later, const SafeguardMeetingRuling *
 }
 
 /* A result's agreed decisions. They are marked as confirmed when that is offered. */
-typedef struct
+struct _SafeguardLinkedDecisions
 {
   GArray *all;
   GPtrArray *agreed;
   GHashTable *by_words; /* of arrays like @agreed */
   guint n_waiting;
   gboolean lacks_quorum;
-} Decisions;
+};
 
-static void
-free_decisions (gpointer data)
+void
+safeguard_linked_decisions_free (SafeguardLinkedDecisions *self)
 {
-  Decisions *self = data;
-
   g_hash_table_unref (self->by_words);
   g_ptr_array_unref (self->agreed);
   g_array_unref (self->all);
   g_free (self);
 }
 
-static Decisions *
-peek_decisions (SafeguardResult *result)
+/* @record must have a result. */
+static SafeguardLinkedDecisions *
+peek_decisions (SafeguardLinkedRecord *record)
 {
-  Decisions *self = g_object_get_data (G_OBJECT (result), DECISIONS_KEY);
+  SafeguardResult *result = record->result;
+  SafeguardLinkedDecisions *self = record->decisions;
   const GPtrArray *items = safeguard_result_peek_plan (result)->items;
 
   if (self != NULL)
     return self;
-  self = g_new0 (Decisions, 1);
+  self = g_new0 (SafeguardLinkedDecisions, 1);
   self->all = safeguard_meeting_list_decisions (result);
   self->agreed = g_ptr_array_new ();
   self->by_words = safeguard_name_table_new (SAFEGUARD_NAME_OF_PERSON, NULL,
@@ -310,7 +308,7 @@ peek_decisions (SafeguardResult *result)
                              || g_str_equal (item->id, SAFEGUARD_MEETING_STEP_AUTHORITY))
                             && safeguard_item_parts_is_open (item);
     }
-  g_object_set_data_full (G_OBJECT (result), DECISIONS_KEY, self, free_decisions);
+  record->decisions = self;
 
   return self;
 }
@@ -342,7 +340,7 @@ offer_confirmation (SafeguardLink *self,
   if (!may_confirm (safeguard_result_get_meeting (later), safeguard_result_get_meeting (earlier)))
     return "only the same group or one above it can confirm the decisions in";
 
-  Decisions *decisions = peek_decisions (earlier);
+  SafeguardLinkedDecisions *decisions = peek_decisions (self->target);
   const char *what = safeguard_event_peek_particular (event, "what");
   const GPtrArray *named
       = what != NULL ? g_hash_table_lookup (decisions->by_words, what) : decisions->agreed;

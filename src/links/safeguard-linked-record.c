@@ -77,10 +77,18 @@ safeguard_linked_record_new (SafeguardAreaRecord *record)
 }
 
 void
+safeguard_linked_record_clear_result (SafeguardLinkedRecord *self)
+{
+  g_clear_pointer (&self->terms, g_hash_table_unref);
+  g_clear_pointer (&self->decisions, safeguard_linked_decisions_free);
+  g_clear_object (&self->result);
+}
+
+void
 safeguard_linked_record_free (SafeguardLinkedRecord *self)
 {
   g_clear_error (&self->failure);
-  g_clear_object (&self->result);
+  safeguard_linked_record_clear_result (self);
   g_clear_pointer (&self->settles, g_hash_table_unref);
   g_hash_table_unref (self->applied);
   g_hash_table_unref (self->by_subject);

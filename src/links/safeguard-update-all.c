@@ -360,7 +360,7 @@ find_settlements (Batch *self)
       if (n == sets->len)
         g_ptr_array_add (sets, g_ptr_array_new ());
       g_ptr_array_add (sets->pdata[n], record);
-      g_clear_object (&record->result);
+      safeguard_linked_record_clear_result (record);
     }
   for (guint i = 0; i < sets->len; i++)
     safeguard_linked_records_find_settlements (sets->pdata[i]);
@@ -493,7 +493,7 @@ safeguard_records_update_all (const GPtrArray *records,
     follow_changes (&self, linked->pdata[i]);
   for (guint i = 0; i < linked->len; i++)
     {
-      g_clear_object (&((SafeguardLinkedRecord *)linked->pdata[i])->result);
+      safeguard_linked_record_clear_result (linked->pdata[i]);
       find_progress (&self, linked->pdata[i]);
     }
   apply_progress (&self);

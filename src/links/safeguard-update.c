@@ -143,7 +143,7 @@ link_business (SafeguardLink *link)
     safeguard_link_fill_action (link, ours->pdata[i]);
   for (guint i = 0; i < theirs->len; i++)
     safeguard_link_follow_changes (link, theirs->pdata[i]);
-  g_clear_object (&target->result);
+  safeguard_linked_record_clear_result (target);
   safeguard_linked_records_find_settlements (pair);
   for (guint i = 0; i < in_order->len; i++)
     safeguard_link_add_progress (
