@@ -25,8 +25,6 @@ gboolean safeguard_area_record_store_node (SafeguardAreaRecord *self,
                                            const SafeguardNode *event,
                                            SafeguardEventOrigin origin,
                                            GError **error);
-/* Whether @event came from a simple file or a subject handle. Saving does not keep this. */
-gboolean safeguard_event_is_converted (SafeguardEvent *event);
 /* The id for an event's name in a simple file, such as "c-and-f" for "C&F". (transfer full)
  * (nullable) */
 char *safeguard_record_hyphenate (const char *type);

@@ -63,6 +63,21 @@ safeguard_area_record_new (SafeguardArea *area, const SafeguardKind *kind, const
   return self;
 }
 
+SafeguardAsked
+safeguard_asked_copy (const SafeguardAsked *self)
+{
+  if (self->not_understood != NULL)
+    g_ptr_array_ref (self->not_understood);
+
+  return *self;
+}
+
+void
+safeguard_asked_clear (SafeguardAsked *self)
+{
+  g_clear_pointer (&self->not_understood, g_ptr_array_unref);
+}
+
 static SafeguardRecord *
 copy_as_known (SafeguardRecord *record, GDateTime *known)
 {
@@ -77,6 +92,7 @@ copy_as_known (SafeguardRecord *record, GDateTime *known)
 
   copy->extras = self->extras != NULL ? safeguard_document_ref (self->extras) : NULL;
   copy->overlays = g_strdupv (self->overlays);
+  copy->asked = safeguard_asked_copy (&self->asked);
 
   return SAFEGUARD_RECORD (copy);
 }
@@ -90,6 +106,8 @@ safeguard_area_record_finalize (GObject *object)
   g_clear_pointer (&self->extras, safeguard_document_unref);
   g_clear_pointer (&self->earlier.extras, safeguard_document_unref);
   g_strfreev (self->overlays);
+  g_clear_pointer (&self->returned_ids, g_string_chunk_free);
+  safeguard_asked_clear (&self->asked);
   g_clear_object (&self->area);
   g_free (self->id);
 

@@ -61,7 +61,7 @@ safeguard_plain_notes_read (SafeguardResult *result)
   context->notes = g_ptr_array_new_with_free_func (g_object_unref);
   /* A fund's history has its later events too. */
   for (guint i = 0; i < all->len; i++)
-    if (result->kind->planned_type == NULL
+    if (!result->kind->sees_later_events
         || safeguard_moment_compare (safeguard_event_peek_moment (all->pdata[order[i]]),
                                      &context->at)
                <= 0)

@@ -13,8 +13,6 @@
 #define ANSWERED SAFEGUARD_EVENT_RECOMMENDATION_ANSWERED
 #define REFERENCE "recommendation"
 #define LINK SAFEGUARD_FIELD_FOR_RECOMMENDATION
-#define DATA "safeguard-recommendations"
-#define OUTWARD "safeguard-outward-actions"
 
 typedef struct
 {
@@ -253,7 +251,7 @@ follow_up (SafeguardResult *result, SafeguardEvent *event, GHashTable *index)
   Recommendation *one = reference != NULL ? g_hash_table_lookup (index, reference) : NULL;
 
   if (one == NULL && !is_response && reference != NULL && strchr (reference, '/') != NULL)
-    g_ptr_array_add (g_object_get_data (G_OBJECT (result), OUTWARD), event);
+    g_ptr_array_add (result->outward_actions, event);
   else if (one == NULL)
     warn (result, event, "names a recommendation that is not in this record");
   else if (is_response && get_text (event, SAFEGUARD_FIELD_LINKED_ACTION) != NULL)
@@ -291,9 +289,8 @@ safeguard_recommendations_read (SafeguardResult *result)
   g_autofree guint *order = safeguard_events_order (events);
   GPtrArray *all = g_ptr_array_new_with_free_func (free_recommendation);
 
-  g_object_set_data_full (G_OBJECT (result), DATA, all, (GDestroyNotify)g_ptr_array_unref);
-  g_object_set_data_full (G_OBJECT (result), OUTWARD, g_ptr_array_new (),
-                          (GDestroyNotify)g_ptr_array_unref);
+  result->recommendations = all;
+  result->outward_actions = g_ptr_array_new ();
   if (context->action_events == NULL)
     context->action_events = g_ptr_array_new_with_free_func (g_object_unref);
   for (guint i = 0; i < own->len; i++)
@@ -347,7 +344,7 @@ safeguard_recommendations_index_new (void)
 void
 safeguard_recommendations_index_add (GHashTable *index, SafeguardResult *result)
 {
-  const GPtrArray *all = g_object_get_data (G_OBJECT (result), DATA);
+  const GPtrArray *all = result->recommendations;
 
   for (guint i = 0; all != NULL && i < all->len; i++)
     {
@@ -378,7 +375,7 @@ safeguard_recommendations_link (GHashTable *index,
                                 gboolean is_private,
                                 GPtrArray *unknown)
 {
-  const GPtrArray *events = g_object_get_data (G_OBJECT (result), OUTWARD);
+  const GPtrArray *events = result->outward_actions;
 
   for (guint i = 0; events != NULL && i < events->len; i++)
     {
@@ -414,7 +411,7 @@ safeguard_recommendations_link (GHashTable *index,
 gboolean
 safeguard_recommendations_have_links (SafeguardResult *result)
 {
-  const GPtrArray *all = g_object_get_data (G_OBJECT (result), DATA);
+  const GPtrArray *all = result->recommendations;
 
   for (guint i = 0; all != NULL && i < all->len; i++)
     if (((const Recommendation *)all->pdata[i])->elsewhere->len > 0)
@@ -439,7 +436,7 @@ find_answer (SafeguardResult *result, const Recommendation *one)
 void
 safeguard_recommendations_propose (SafeguardPlan *plan)
 {
-  const GPtrArray *all = g_object_get_data (G_OBJECT (plan->result), DATA);
+  const GPtrArray *all = plan->result->recommendations;
 
   for (guint i = 0; all != NULL && i < all->len; i++)
     {
@@ -485,7 +482,7 @@ safeguard_recommendations_propose (SafeguardPlan *plan)
 void
 safeguard_recommendations_add_steps (SafeguardResult *result, GPtrArray *out)
 {
-  const GPtrArray *all = g_object_get_data (G_OBJECT (result), DATA);
+  const GPtrArray *all = result->recommendations;
 
   if (all == NULL)
     return;
@@ -551,7 +548,7 @@ safeguard_recommendations_add_table (SafeguardResult *result, GPtrArray *out)
       {"finished", "Finished", SAFEGUARD_COLUMN_DAY, TRUE},
       {NULL},
   };
-  const GPtrArray *all = g_object_get_data (G_OBJECT (result), DATA);
+  const GPtrArray *all = result->recommendations;
 
   if (all == NULL || all->len == 0)
     return;

@@ -12,8 +12,6 @@
 #include "safeguard-summary-notices-private.h"
 
 #define MAX_LISTED 8
-/* A result keeps its warning about an unused entry under this key. */
-#define UNUSED_WARNING "safeguard-unused-step-done"
 
 static gboolean
 takes_step_done (const SafeguardItemParts *item)
@@ -254,14 +252,14 @@ safeguard_step_done_warn (SafeguardResult *result, SafeguardEvent *event)
 {
   char *warning = say_unused (event);
 
-  g_object_set_data (G_OBJECT (result), UNUSED_WARNING, warning);
+  result->unused_step_warning = warning;
   safeguard_result_take_warning (result, warning);
 }
 
 char *
 safeguard_step_done_complete_warning (SafeguardResult *result, const char *warning)
 {
-  return warning == g_object_get_data (G_OBJECT (result), UNUSED_WARNING)
+  return warning == result->unused_step_warning
              ? add_open_steps (safeguard_result_peek_plan (result), warning)
              : g_strdup (warning);
 }

@@ -136,8 +136,6 @@ put_value (SafeguardListing *table, const SafeguardTypedField *field, const Safe
 
 /* --- a result's entries */
 
-SAFEGUARD_DEFINE_QUARK (entries_quark, "safeguard-typed-entries")
-
 static void
 free_entries (gpointer data)
 {
@@ -254,17 +252,12 @@ safeguard_typed_entries_read (SafeguardResult *result,
                               const SafeguardTypedEvent *type,
                               GPtrArray *events)
 {
-  GPtrArray *all = g_object_get_qdata (G_OBJECT (result), entries_quark ());
   SafeguardTypedEntries *self = g_new (SafeguardTypedEntries, 1);
 
-  if (all == NULL)
-    {
-      all = g_ptr_array_new_with_free_func (free_entries);
-      g_object_set_qdata_full (G_OBJECT (result), entries_quark (), all,
-                               (GDestroyNotify)g_ptr_array_unref);
-    }
+  if (result->typed_entries == NULL)
+    result->typed_entries = g_ptr_array_new_with_free_func (free_entries);
   *self = (SafeguardTypedEntries){type, events, new_table (type, type->id, type->title)};
-  g_ptr_array_add (all, self);
+  g_ptr_array_add (result->typed_entries, self);
   for (guint i = 0; i < events->len; i++)
     {
       add_row (result, self, events->pdata[i]);
@@ -294,13 +287,13 @@ count_used (const SafeguardProceedingRuling *ruling, guint act)
 static void
 drop_unused_additions (SafeguardResult *result, const SafeguardProceedingRuling *ruling)
 {
-  const GPtrArray *all = g_object_get_qdata (G_OBJECT (result), entries_quark ());
+  const GPtrArray *all = result->typed_entries;
 
   for (guint i = 0; all != NULL && i < all->len; i++)
     {
       SafeguardTypedEntries *self = all->pdata[i];
       const SafeguardTypedEvent *type = self->type;
-      int act = g_strcmp0 (type->kind, "process") == 0
+      int act = result->kind->adds_fields_to_acts && type->adds_to != NULL
                     ? safeguard_procedure_find_act (ruling->procedure, type->adds_to, NULL)
                     : -1;
 
@@ -356,7 +349,7 @@ safeguard_typed_entries_read_acts (SafeguardResult *result)
 const SafeguardTypedEntries *
 safeguard_typed_entries_get (SafeguardResult *result, guint position)
 {
-  const GPtrArray *all = g_object_get_qdata (G_OBJECT (result), entries_quark ());
+  const GPtrArray *all = result->typed_entries;
 
   return all != NULL && position < all->len ? all->pdata[position] : NULL;
 }

@@ -3,15 +3,17 @@
 
 #include "safeguard-reviews-private.h"
 
-/* The key under which a child's result has the number of repeated reports to ask about. */
-#define SAFEGUARD_CHILD_REPEATS "safeguard-child-repeats"
-
 /* Each child in an incident has a ruling of their own. The incident combines their verdicts, so
  * one child's facts never complete or cancel another's. With no ids, it is its own only child. */
 
 guint safeguard_incident_ruling_count_children (SafeguardIncidentRuling *self);
 SafeguardIncidentRuling *safeguard_incident_ruling_peek_child (SafeguardIncidentRuling *self,
                                                                guint index);
+/* For a child's ruling: whether a report about them was repeated, so that there is a question to
+ * ask. Set it only before the ruling is shared. */
+gboolean safeguard_incident_ruling_has_repeats (SafeguardIncidentRuling *self);
+void safeguard_incident_ruling_set_has_repeats (SafeguardIncidentRuling *self,
+                                                gboolean has_repeats);
 /* The position of the child that the open questions are about. */
 guint safeguard_incident_ruling_find_asked (SafeguardIncidentRuling *self);
 /* The child who comes closest to meeting @criterion. */

@@ -22,7 +22,7 @@ rank_questions (SafeguardIncidentRuling *child)
 
   if (safeguard_incident_ruling_get_danger (child) == SAFEGUARD_TRUTH_PRESENT)
     return 4;
-  if (g_object_get_data (G_OBJECT (child), SAFEGUARD_CHILD_REPEATS) != NULL)
+  if (safeguard_incident_ruling_has_repeats (child))
     return 3;
   if (g_list_model_get_n_items (questions) == 0)
     return 0;

@@ -2,6 +2,7 @@
 #include "safeguard-thresholds-private.h"
 
 #include "safeguard-citation-private.h"
+#include "safeguard-topics-private.h"
 
 /**
  * SafeguardLevel:
@@ -21,6 +22,7 @@ struct _SafeguardLevel
   char *duty;
   GListModel *citations;
   SafeguardLevelTexts texts;
+  gboolean needs_enquiry;
 };
 
 const char *const safeguard_grade_ids[]
@@ -78,6 +80,18 @@ SafeguardLevelTexts *
 safeguard_level_peek_texts (SafeguardLevel *self)
 {
   return &self->texts;
+}
+
+gboolean
+safeguard_level_needs_enquiry (SafeguardLevel *self)
+{
+  return self->needs_enquiry;
+}
+
+void
+safeguard_level_set_needs_enquiry (SafeguardLevel *self, gboolean needs_enquiry)
+{
+  self->needs_enquiry = needs_enquiry;
 }
 
 /**

@@ -7,8 +7,6 @@
 
 #define SAFEGUARD_NOTHING_FITS "nothing-fits"
 #define SAFEGUARD_AGE_UNBORN (-1)
-/* Object data on a suggested level: a rule calls for enquiries, and not only for a referral. */
-#define SAFEGUARD_LEVEL_NEEDS_ENQUIRY "safeguard-needs-enquiry"
 
 typedef struct
 {
@@ -60,6 +58,10 @@ void safeguard_grade_check_level (SafeguardThresholds *thresholds,
 /* Checks `level-for` and `levels-note`. */
 void safeguard_grade_check_keys (SafeguardThresholds *thresholds, SafeguardIssueLog *log);
 
+/* For a suggested level: whether a rule calls for enquiries, and not only for a referral. Set it
+ * only before the level is shared. */
+gboolean safeguard_level_needs_enquiry (SafeguardLevel *self);
+void safeguard_level_set_needs_enquiry (SafeguardLevel *self, gboolean needs_enquiry);
 /* Writes the member "suggested_level". @level may be NULL. */
 void safeguard_suggested_level_write (SafeguardLevel *level, SafeguardJson *json);
 

@@ -2,6 +2,7 @@
 /* The kind of record "audit": one round of a section 11 or section 175 audit. */
 #include "safeguard-kind-audit-private.h"
 
+#include "safeguard-common-state-private.h"
 #include "safeguard-policy-private.h"
 
 #define MAX_EVENTS 100000
@@ -186,6 +187,8 @@ const SafeguardKind safeguard_kind_audit = {
     .add_types = add_types,
     .check = safeguard_audit_check,
     .free_state = safeguard_audit_free_state,
+    .result_state_size = sizeof (SafeguardCommonState),
+    .clear_result_state = safeguard_common_state_clear,
     .evaluate = evaluate,
     .add_steps = add_steps,
     .propose = propose,

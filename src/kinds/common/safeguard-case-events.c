@@ -5,6 +5,7 @@
 
 #include "safeguard-case-notes-private.h"
 #include "safeguard-case-parts-private.h"
+#include "safeguard-common-state-private.h"
 #include "safeguard-note-review-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-result-private.h"
@@ -111,19 +112,16 @@ has_notes (const GPtrArray *events)
 static void
 apply_events (SafeguardFactsFill fill, const GPtrArray *events)
 {
-  SafeguardResult *result = fill.result;
-  GPtrArray *reviews = result->attached[SAFEGUARD_ATTACHED_NOTE_REVIEWS];
+  GPtrArray **reviews = &safeguard_common_state (fill.result)->note_reviews;
 
   for (guint i = 0; i < events->len; i++)
     safeguard_facts_fill_event (&fill, events->pdata[i]);
   if (!has_notes (events))
     safeguard_facts_fill_finish (&fill);
-  else if (reviews != NULL)
-    g_ptr_array_extend_and_steal (reviews, safeguard_case_notes_fill (&fill, events));
+  else if (*reviews != NULL)
+    g_ptr_array_extend_and_steal (*reviews, safeguard_case_notes_fill (&fill, events));
   else
-    safeguard_result_attach (result, SAFEGUARD_ATTACHED_NOTE_REVIEWS,
-                             safeguard_case_notes_fill (&fill, events),
-                             (GDestroyNotify)g_ptr_array_unref);
+    *reviews = safeguard_case_notes_fill (&fill, events);
 }
 
 SafeguardStatements *
@@ -141,8 +139,10 @@ safeguard_case_events_fill_part (SafeguardResult *result,
 static void
 take_statements (SafeguardResult *result, SafeguardStatements *statements)
 {
-  safeguard_result_attach (result, SAFEGUARD_ATTACHED_STATEMENTS, statements,
-                           (GDestroyNotify)safeguard_statements_free);
+  SafeguardCommonState *state = safeguard_common_state (result);
+
+  g_clear_pointer (&state->statements, safeguard_statements_free);
+  state->statements = statements;
 }
 
 void
@@ -153,7 +153,7 @@ safeguard_case_events_fill (SafeguardResult *result, SafeguardCase *record)
       = events->len > 1 ? safeguard_history_sort_events (result->context.history) : NULL;
   SafeguardFactsFill fill = {result, record, safeguard_statements_new (result)};
 
-  safeguard_result_attach (result, SAFEGUARD_ATTACHED_NOTE_REVIEWS, NULL, NULL);
+  g_clear_pointer (&safeguard_common_state (result)->note_reviews, g_ptr_array_unref);
   take_statements (result, fill.statements);
   apply_events (fill, sorted != NULL ? sorted : events);
 }
@@ -164,7 +164,7 @@ safeguard_case_events_fill_quietly (SafeguardResult *result, SafeguardCase *reco
   GPtrArray *warnings = g_steal_pointer (&result->warnings);
 
   safeguard_case_events_fill (result, record);
-  safeguard_result_attach (result, SAFEGUARD_ATTACHED_NOTE_REVIEWS, NULL, NULL);
+  g_clear_pointer (&safeguard_common_state (result)->note_reviews, g_ptr_array_unref);
   g_clear_pointer (&result->warnings, g_ptr_array_unref);
   result->warnings = warnings;
 }
@@ -178,14 +178,13 @@ safeguard_case_events_join_parts (SafeguardResult *result, const GPtrArray *part
 const SafeguardStatements *
 safeguard_case_events_peek_statements (SafeguardResult *result)
 {
-  return result->attached[SAFEGUARD_ATTACHED_STATEMENTS];
+  return safeguard_common_state (result)->statements;
 }
 
 char *
 safeguard_case_events_describe_repeats (SafeguardResult *result)
 {
-  const SafeguardStatements *asked
-      = g_object_get_data (G_OBJECT (result), SAFEGUARD_ASKED_STATEMENTS);
+  const SafeguardStatements *asked = safeguard_common_state (result)->asked_statements;
   const SafeguardStatements *statements
       = asked != NULL ? asked : safeguard_case_events_peek_statements (result);
   g_autoptr (GPtrArray) repeats
@@ -223,7 +222,7 @@ safeguard_case_events_warn_of_empty (SafeguardResult *result, SafeguardEvent *ev
 gboolean
 safeguard_case_events_need_review (SafeguardResult *result)
 {
-  const GPtrArray *reviews = result->attached[SAFEGUARD_ATTACHED_NOTE_REVIEWS];
+  const GPtrArray *reviews = safeguard_common_state (result)->note_reviews;
 
   return reviews != NULL && reviews->len > 0;
 }
@@ -231,7 +230,7 @@ safeguard_case_events_need_review (SafeguardResult *result)
 static void
 add_steps (SafeguardResult *result, gboolean has_children, const char *asked, GPtrArray *out)
 {
-  const GPtrArray *reviews = result->attached[SAFEGUARD_ATTACHED_NOTE_REVIEWS];
+  const GPtrArray *reviews = safeguard_common_state (result)->note_reviews;
   g_autoptr (SafeguardFields) facts = safeguard_facts_event_describe_step (result);
   const char *key = has_children ? "incident/child-note-step" : "incident/note-step";
   g_autoptr (SafeguardFields) note = safeguard_fields_find_kept (result->context.policy, key);

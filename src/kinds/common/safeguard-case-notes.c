@@ -6,6 +6,7 @@
 
 #include <string.h>
 
+#include "safeguard-common-state-private.h"
 #include "safeguard-concern-private.h"
 #include "safeguard-note-review-private.h"
 #include "safeguard-result-private.h"
@@ -14,11 +15,6 @@
 #include "safeguard-text-reading-private.h"
 #include "safeguard-words-other-child-private.h"
 #include "safeguard-free-text-private.h"
-
-#define OPENED_KEY "safeguard-case-opened"
-#define NEVER_ROUTINE_KEY "safeguard-case-never-routine"
-#define CAUSE_KEY "safeguard-case-cause"
-#define WATCH_END_KEY "safeguard-case-watch-end"
 
 typedef struct
 {
@@ -80,36 +76,15 @@ remove_danger (SafeguardNotes *read)
   read->traits.is_plain_danger = FALSE;
 }
 
-void
-safeguard_case_notes_open_from (SafeguardResult *result,
-                                SafeguardEvent *event,
-                                const char *const *never_routine)
-{
-  g_object_set_data (G_OBJECT (result), NEVER_ROUTINE_KEY, (gpointer)never_routine);
-  g_object_set_data (G_OBJECT (result), OPENED_KEY, event);
-}
-
-void
-safeguard_case_notes_set_cause_known (SafeguardResult *result)
-{
-  g_object_set_data (G_OBJECT (result), CAUSE_KEY, GINT_TO_POINTER (TRUE));
-}
-
-void
-safeguard_case_notes_watch_other_children (SafeguardResult *result, SafeguardEvent *end)
-{
-  g_object_set_data (G_OBJECT (result), WATCH_END_KEY, end);
-}
-
 gboolean
 safeguard_case_notes_is_on_open_case (SafeguardResult *result, SafeguardEvent *note)
 {
-  SafeguardEvent *opened = g_object_get_data (G_OBJECT (result), OPENED_KEY);
+  const SafeguardHarmUnderReview *harm = safeguard_harm_under_review_peek (result);
+  SafeguardEvent *opened = harm->opened;
   SafeguardDayNumber day = safeguard_event_peek_moment (note)->day;
 
   /* The notes of the first day report the incident itself. */
-  return opened != NULL && day > result->context.incident_day
-         && day >= safeguard_event_peek_moment (opened)->day
+  return opened != NULL && day > harm->day && day >= safeguard_event_peek_moment (opened)->day
          && safeguard_result_find_entry (result, note, NULL).number
                 > safeguard_result_find_entry (result, opened, NULL).number;
 }
@@ -131,7 +106,7 @@ suggests_any (const SafeguardNode *fields, const char *const *facts)
 static gboolean
 is_about_watched_child (SafeguardResult *result, SafeguardEvent *note)
 {
-  SafeguardEvent *end = g_object_get_data (G_OBJECT (result), WATCH_END_KEY);
+  SafeguardEvent *end = safeguard_harm_under_review_peek (result)->watch_end;
   const char *text = safeguard_event_peek_particular (note, SAFEGUARD_FIELD_NOTE_TEXT);
 
   if (end != NULL)
@@ -152,11 +127,10 @@ is_about_watched_child (SafeguardResult *result, SafeguardEvent *note)
 static gboolean
 is_never_routine (const Notes *self, const Note *note)
 {
-  GObject *result = G_OBJECT (self->fill->result);
+  const SafeguardHarmUnderReview *harm = safeguard_harm_under_review_peek (self->fill->result);
 
-  return suggests_any (safeguard_event_peek_payload (note->event, NULL),
-                       g_object_get_data (result, NEVER_ROUTINE_KEY))
-         || (g_object_get_data (result, CAUSE_KEY) == NULL
+  return suggests_any (safeguard_event_peek_payload (note->event, NULL), harm->never_routine)
+         || (!harm->is_cause_known
              && safeguard_stored_note_find_highest (note->read) >= SAFEGUARD_LEADS_TO_SIGN);
 }
 

@@ -6,8 +6,6 @@
 /* Reads a case in parts, with one part for each child. */
 
 #define SAFEGUARD_FIELD_CHILD "child"
-/* The key under which a result borrows the statements of the child that it asks about. */
-#define SAFEGUARD_ASKED_STATEMENTS "safeguard-asked-statements"
 
 /* The fields of `facts`, in a table that the caller may change. (transfer full) */
 SafeguardFields *safeguard_facts_event_make_fields (SafeguardPolicy *policy);

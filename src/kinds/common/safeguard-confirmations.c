@@ -2,6 +2,7 @@
 #include "safeguard-confirmations-private.h"
 
 #include "safeguard-case-facts-private.h"
+#include "safeguard-common-state-private.h"
 #include "safeguard-history-index-private.h"
 #include "safeguard-history-steal-private.h"
 #include "safeguard-next-step-private.h"
@@ -11,7 +12,6 @@
 #include "safeguard-policy-private.h"
 #include "safeguard-step-wording-private.h"
 
-#define CHECKS "safeguard-confirmation-checks"
 #define STEP "check-confirmation"
 
 /* The question about one note. The history's versions keep its events alive. */
@@ -294,7 +294,7 @@ safeguard_confirmations_read (SafeguardResult *result)
       g_ptr_array_add (checks, g_memdup2 (&check, sizeof check));
     }
   remove_answers (history, set_aside);
-  g_object_set_data_full (G_OBJECT (result), CHECKS, checks, (GDestroyNotify)g_ptr_array_unref);
+  safeguard_common_state (result)->confirmations = checks;
 }
 
 /* --- asking */
@@ -354,7 +354,7 @@ add_item (SafeguardPlan *plan, const Check *check)
 void
 safeguard_confirmations_propose (SafeguardPlan *plan)
 {
-  const GPtrArray *checks = g_object_get_data (G_OBJECT (plan->result), CHECKS);
+  const GPtrArray *checks = safeguard_common_state (plan->result)->confirmations;
   const Check *unanswered = NULL;
 
   for (guint i = 0; checks != NULL && i < checks->len; i++)
@@ -372,7 +372,7 @@ safeguard_confirmations_propose (SafeguardPlan *plan)
 void
 safeguard_confirmations_add_steps (SafeguardResult *result, GPtrArray *out)
 {
-  const GPtrArray *checks = g_object_get_data (G_OBJECT (result), CHECKS);
+  const GPtrArray *checks = safeguard_common_state (result)->confirmations;
 
   for (guint i = 0; checks != NULL && i < checks->len; i++)
     {

@@ -2,6 +2,7 @@
 /* Works out the order in which a record's events, and each of their fields, were entered. */
 #include "safeguard-entry-order-private.h"
 
+#include "safeguard-common-state-private.h"
 #include "safeguard-note-typos-private.h"
 #include "safeguard-result-private.h"
 #include "safeguard-stored-note-private.h"
@@ -48,12 +49,18 @@ safeguard_entry_order_free (SafeguardEntryOrder *self)
 const SafeguardEntryOrder *
 safeguard_entry_order_peek (SafeguardResult *result)
 {
-  if (result->attached[SAFEGUARD_ATTACHED_ENTRY_ORDER] == NULL)
-    safeguard_result_attach (result, SAFEGUARD_ATTACHED_ENTRY_ORDER,
-                             safeguard_entry_order_new (result->context.history),
-                             (GDestroyNotify)safeguard_entry_order_free);
+  SafeguardEntryOrder **place = &safeguard_common_state (result)->entry_order;
 
-  return result->attached[SAFEGUARD_ATTACHED_ENTRY_ORDER];
+  if (g_atomic_pointer_get (place) == NULL)
+    {
+      SafeguardEntryOrder *order = safeguard_entry_order_new (result->context.history);
+
+      /* Another thread may have been quicker. */
+      if (!g_atomic_pointer_compare_and_exchange (place, NULL, order))
+        safeguard_entry_order_free (order);
+    }
+
+  return g_atomic_pointer_get (place);
 }
 
 static gboolean

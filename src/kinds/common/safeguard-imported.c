@@ -4,6 +4,7 @@
 
 #include "safeguard-case-events-private.h"
 #include "safeguard-clock-private.h"
+#include "safeguard-common-state-private.h"
 #include "safeguard-entry-order-private.h"
 #include "safeguard-inference-private.h"
 #include "safeguard-record-milestones-private.h"
@@ -180,14 +181,13 @@ safeguard_imported_read (SafeguardResult *result, const SafeguardProcedure *proc
     }
   g_ptr_array_unref (
       safeguard_history_steal_type (result->context.history, SAFEGUARD_EVENT_IMPORTED));
-  safeguard_result_attach (result, SAFEGUARD_ATTACHED_IMPORTS, imports,
-                           (GDestroyNotify)g_array_unref);
+  safeguard_common_state (result)->imports = imports;
 }
 
 static Import
 find_latest (SafeguardResult *result)
 {
-  const GArray *imports = result->attached[SAFEGUARD_ATTACHED_IMPORTS];
+  const GArray *imports = safeguard_common_state (result)->imports;
   Import latest = {NULL, 0};
 
   for (guint i = 0; imports != NULL && i < imports->len; i++)

@@ -4,14 +4,13 @@
 
 #include "safeguard-case-events-private.h"
 #include "safeguard-clock-private.h"
+#include "safeguard-common-state-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-step-wording-private.h"
 #include "safeguard-join-private.h"
 
 /* The notice about undone tasks counts any further ones. */
 #define MAX_NAMED 5
-
-#define CLOCKS_KEY "safeguard-all-clocks"
 
 gboolean
 safeguard_milestone_precedes (const SafeguardMilestone *self, SafeguardEvent *event)
@@ -134,8 +133,8 @@ safeguard_record_milestones_remove_clocks (SafeguardResult *result)
       remove_matches (&part->clocks, is_not_recorded, index);
       g_clear_object (&part->findings);
     }
-  g_object_set_data_full (G_OBJECT (result), CLOCKS_KEY, g_steal_pointer (&whole->clocks),
-                          g_object_unref);
+  g_set_object (&safeguard_common_state (result)->all_clocks, whole->clocks);
+  g_clear_object (&whole->clocks);
   g_clear_object (&whole->own_findings);
   g_clear_object (&whole->findings);
   g_clear_pointer (&result->plan, safeguard_plan_free);
@@ -144,7 +143,7 @@ safeguard_record_milestones_remove_clocks (SafeguardResult *result)
 GListModel *
 safeguard_record_milestones_list_clocks (SafeguardResult *result)
 {
-  GListModel *all = g_object_get_data (G_OBJECT (result), CLOCKS_KEY);
+  GListModel *all = safeguard_common_state (result)->all_clocks;
 
   return all != NULL ? g_object_ref (all) : safeguard_ruling_get_clocks (SAFEGUARD_RULING (result));
 }

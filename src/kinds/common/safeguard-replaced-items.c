@@ -37,8 +37,7 @@ find_late_entries (const SafeguardResult *result, const GPtrArray *events)
 static SafeguardResult *
 evaluate_earlier (const SafeguardResult *result, const GPtrArray *events, guint length)
 {
-  g_autoptr (SafeguardAreaRecord) record
-      = safeguard_area_record_new (result->context.area, result->kind, result->context.id);
+  g_autoptr (SafeguardAreaRecord) record = safeguard_result_new_empty_record (result);
 
   for (guint i = 0; i < length; i++)
     g_ptr_array_add (SAFEGUARD_RECORD (record)->events, g_object_ref (events->pdata[i]));
@@ -63,7 +62,7 @@ add_missing (SafeguardPlan *plan, GHashTable *ids, SafeguardResult *earlier, Saf
 
   safeguard_summary_parts_init (&old.answer);
   earlier->kind->propose (&earlier->context, earlier, &old);
-  safeguard_summary_parts_clear (&old.answer);
+  safeguard_plan_clear_proposal (&old);
   for (guint i = 0; i < items->len; i++)
     {
       const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (items->pdata[i]);

@@ -4,8 +4,6 @@
 #include "safeguard-level-ruling-private.h"
 #include "safeguard-step-wording-private.h"
 
-#define ORDER "safeguard-step-order"
-
 char *
 safeguard_plan_word_step (const SafeguardPlan *plan,
                           const char *step,
@@ -54,11 +52,10 @@ safeguard_plan_add_worded (SafeguardPlan *plan,
     else if (*fields[i] == NULL)
       *fields[i] = texts[i];
   parts.who = who != NULL && *who != '\0' ? who : parts.who;
+  parts.place = order != NULL ? (int)g_ascii_strtoll (order, NULL, 10) : 0;
 
   SafeguardChecklistItem *item = safeguard_plan_add (plan, &parts);
 
-  if (order != NULL)
-    g_object_set_data (G_OBJECT (item), ORDER, GINT_TO_POINTER (g_ascii_strtoll (order, NULL, 10)));
   for (guint i = 0; i < G_N_ELEMENTS (filled); i++)
     g_free (filled[i]);
 
@@ -68,8 +65,8 @@ safeguard_plan_add_worded (SafeguardPlan *plan,
 static int
 compare_order (gconstpointer a, gconstpointer b)
 {
-  int one = GPOINTER_TO_INT (g_object_get_data (*(gpointer const *)a, ORDER));
-  int other = GPOINTER_TO_INT (g_object_get_data (*(gpointer const *)b, ORDER));
+  int one = safeguard_checklist_item_peek_parts (*(gpointer const *)a)->place;
+  int other = safeguard_checklist_item_peek_parts (*(gpointer const *)b)->place;
 
   return (one > other) - (one < other);
 }

@@ -4,6 +4,5 @@
 #include "safeguard-concern-file-private.h"
 #include "safeguard-journey-private.h"
 
-/* Limits the timescales of a request's concern to those that @journey covers. */
-void safeguard_concern_set_coverage (SafeguardArea *area, const SafeguardJourney *journey);
+/* Limits the timescales of a request's concern to those that its journey covers. */
 void safeguard_concern_apply_coverage (SafeguardConcernFile *file);

@@ -8,28 +8,11 @@
 #include "safeguard-case-gather-private.h"
 #include "safeguard-concern-strands-private.h"
 
-#define COVERAGE_KEY "safeguard-concern-coverage"
 #define KNOWS(what) (1u << SAFEGUARD_CASE_KNOWS_##what)
-
-typedef struct
-{
-  guint32 held;
-  SafeguardDayNumber since;
-  const SafeguardCaseRules *rules; /* valid only while the record is evaluated */
-} Coverage;
-
-void
-safeguard_concern_set_coverage (SafeguardArea *area, const SafeguardJourney *journey)
-{
-  Coverage coverage = {journey->held, journey->since, journey->journeys->rules};
-
-  g_object_set_data_full (G_OBJECT (area), COVERAGE_KEY, g_memdup2 (&coverage, sizeof coverage),
-                          g_free);
-}
 
 /* (transfer full) (element-type SafeguardCaseDuty) */
 static GArray *
-list_duties (const Coverage *self, const SafeguardCasework *casework)
+list_duties (const SafeguardCoverage *self, const SafeguardCasework *casework)
 {
   g_autoptr (SafeguardStrands) strands = safeguard_strands_new (casework, TRUE);
   g_autoptr (GArray) rows = safeguard_strands_list_rows (strands);
@@ -134,7 +117,7 @@ show_twins (const GPtrArray *tasks, const SafeguardCaseDuty *duty, GHashTable *s
 
 /* For a task with a timescale that list_duties() did not show. */
 static gboolean
-is_covered (const Coverage *self, const SafeguardCaseTask *task)
+is_covered (const SafeguardCoverage *self, const SafeguardCaseTask *task)
 {
   static const struct
   {
@@ -187,9 +170,9 @@ get_owner (const SafeguardCaseTask *task)
 void
 safeguard_concern_apply_coverage (SafeguardConcernFile *file)
 {
-  const Coverage *self = g_object_get_data (G_OBJECT (file->result->context.area), COVERAGE_KEY);
+  const SafeguardCoverage *self = &file->result->context.asked.coverage;
 
-  if (self == NULL)
+  if (self->held == 0)
     return;
 
   g_autoptr (GArray) duties = list_duties (self, file->casework);

@@ -15,28 +15,26 @@ typedef struct
   SafeguardThresholds *thresholds; /* NULL if that is the current council, or is not in the packs */
 } Move;
 
-typedef struct
+struct _SafeguardMoves
 {
   Move all[SAFEGUARD_MAX_TRANSFERS];
   guint n;
   GHashTable *next; /* from an event's id to the first Move that was entered after it */
-} Moves;
+};
 
-static void
-free_moves (gpointer moves)
+void
+safeguard_moves_free (SafeguardMoves *self)
 {
-  Moves *self = moves;
-
   for (guint i = 0; i < self->n; i++)
     g_clear_object (&self->all[i].policy);
   g_hash_table_unref (self->next);
   g_free (self);
 }
 
-static Moves *
+static SafeguardMoves *
 peek_moves (SafeguardResult *result)
 {
-  return result->attached[SAFEGUARD_ATTACHED_MOVES];
+  return safeguard_concern_state (result)->moves;
 }
 
 #define FOREACH_MOVE(move, moves)                                                                  \
@@ -45,11 +43,11 @@ peek_moves (SafeguardResult *result)
 
 /* Without a council's packs, its own entries get the usual warning that they were not understood.
  */
-static Moves *
+static SafeguardMoves *
 list_moves (const SafeguardContext *context)
 {
   const GPtrArray *events = safeguard_history_get_events (context->history);
-  Moves *self = NULL;
+  SafeguardMoves *self = NULL;
 
   for (guint i = 0, done = 0;
        i < events->len && (self == NULL || self->n < SAFEGUARD_MAX_TRANSFERS); i++)
@@ -59,7 +57,7 @@ list_moves (const SafeguardContext *context)
         continue;
       if (self == NULL)
         {
-          self = g_new0 (Moves, 1);
+          self = g_new0 (SafeguardMoves, 1);
           self->next = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
         }
 
@@ -83,7 +81,7 @@ list_moves (const SafeguardContext *context)
 SafeguardThresholds *
 safeguard_moves_find_rules (SafeguardResult *result, SafeguardEvent *event)
 {
-  Moves *self = peek_moves (result);
+  SafeguardMoves *self = peek_moves (result);
   const Move *move
       = self != NULL ? g_hash_table_lookup (self->next, safeguard_event_get_id (event)) : NULL;
 
@@ -91,7 +89,7 @@ safeguard_moves_find_rules (SafeguardResult *result, SafeguardEvent *event)
 }
 
 static SafeguardThresholds *
-find_type (Moves *self, const char *type)
+find_type (SafeguardMoves *self, const char *type)
 {
   FOREACH_MOVE (move, self)
     if (move->thresholds != NULL
@@ -104,12 +102,12 @@ find_type (Moves *self, const char *type)
 SafeguardFields *
 safeguard_moves_describe (const SafeguardContext *context, const char *type)
 {
-  Moves *self = list_moves (context);
+  SafeguardMoves *self = list_moves (context);
   SafeguardThresholds *thresholds = find_type (self, type);
   SafeguardFields *fields
       = thresholds != NULL ? safeguard_timescale_event_describe (thresholds, type, NULL) : NULL;
 
-  g_clear_pointer (&self, free_moves);
+  g_clear_pointer (&self, safeguard_moves_free);
 
   return fields;
 }
@@ -124,10 +122,9 @@ is_same_day (const Move *one, const Move *other)
 void
 safeguard_moves_read (SafeguardResult *result)
 {
-  Moves *self = list_moves (&result->context);
+  SafeguardMoves *self = list_moves (&result->context);
 
-  if (self != NULL)
-    safeguard_result_attach (result, SAFEGUARD_ATTACHED_MOVES, self, free_moves);
+  safeguard_concern_state (result)->moves = self;
   FOREACH_MOVE (move, self)
     safeguard_transfer_warn (result, move->event);
 }
@@ -135,7 +132,7 @@ safeguard_moves_read (SafeguardResult *result)
 SafeguardCaseworkRules *
 safeguard_moves_extend_rules (SafeguardResult *result, SafeguardThresholds *thresholds)
 {
-  Moves *self = peek_moves (result);
+  SafeguardMoves *self = peek_moves (result);
 
   if (self == NULL)
     return NULL;
@@ -151,7 +148,7 @@ safeguard_moves_extend_rules (SafeguardResult *result, SafeguardThresholds *thre
 /* A transfer cannot be retracted, so another on the same date replaces it. If that goes back to the
  * first council, the child has not moved. */
 static gboolean
-is_undone (const Moves *self, const Move *move)
+is_undone (const SafeguardMoves *self, const Move *move)
 {
   const Move *first = move;
 
@@ -219,7 +216,7 @@ safeguard_moves_join_departures (SafeguardResult *result,
                                  const SafeguardCaseworkRules *rules,
                                  GPtrArray *entries)
 {
-  Moves *self = peek_moves (result);
+  SafeguardMoves *self = peek_moves (result);
 
   FOREACH_MOVE (move, self)
     {

@@ -5,6 +5,7 @@
 #include "safeguard-combined-notes-private.h"
 #include "safeguard-note-review-private.h"
 #include "safeguard-stored-note-private.h"
+#include "safeguard-text-danger-private.h"
 
 /* A long list of forms helps nobody. The others are offered once these are done. */
 #define MAX_REVIEW_STEPS 10
@@ -42,18 +43,10 @@ void
 safeguard_concern_read_open_case_note (SafeguardConcernFile *file, SafeguardConcernEntry *entry)
 {
   const SafeguardNode *fields = safeguard_event_peek_payload (entry->entry.event, NULL);
-  SafeguardContext *context = &file->result->context;
 
   safeguard_stored_note_apply_news (entry->note, file->thresholds->vocabulary, fields);
-  if (safeguard_stored_note_get_news (fields) != SAFEGUARD_NEWS_POSSIBLE_EMERGENCY)
-    return;
-  if (context->doubtful_notes == NULL)
-    {
-      context->doubtful_notes = g_hash_table_new (g_str_hash, g_str_equal);
-      g_object_set_data_full (G_OBJECT (file->result), "safeguard-doubtful-notes",
-                              context->doubtful_notes, (GDestroyNotify)g_hash_table_unref);
-    }
-  g_hash_table_add (context->doubtful_notes, (gpointer)safeguard_event_get_id (entry->entry.event));
+  if (safeguard_stored_note_get_news (fields) == SAFEGUARD_NEWS_POSSIBLE_EMERGENCY)
+    safeguard_text_danger_doubt_note (file->result, entry->entry.event);
 }
 
 /* Danger that is over is still a sign of harm. */

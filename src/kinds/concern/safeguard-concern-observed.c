@@ -94,7 +94,7 @@ find_rules (SafeguardResult *result, SafeguardEvent *event)
 GArray *
 safeguard_observed_peek (SafeguardResult *result)
 {
-  GArray *seen = result->attached[SAFEGUARD_ATTACHED_OBSERVED];
+  GArray *seen = safeguard_concern_state (result)->observed;
 
   if (seen != NULL)
     return seen;
@@ -123,8 +123,7 @@ safeguard_observed_peek (SafeguardResult *result)
             row = safeguard_topics_find_row (thresholds, row->if_younger);
         }
     }
-  safeguard_result_attach (result, SAFEGUARD_ATTACHED_OBSERVED, seen,
-                           (GDestroyNotify)g_array_unref);
+  safeguard_concern_state (result)->observed = seen;
 
   return seen;
 }

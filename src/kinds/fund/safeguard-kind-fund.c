@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The kind of record "fund": a partnership's money, and its statement for a financial year. */
 #include "safeguard-kind-fund-private.h"
+#include "safeguard-common-state-private.h"
 #include "safeguard-task-outcomes-private.h"
 
 #include "safeguard-fund-ruling-private.h"
@@ -233,12 +234,15 @@ const SafeguardKind safeguard_kind_fund = {
     .has_no_note_limit = TRUE,
     .max_events = SAFEGUARD_FUND_MAX_EVENTS,
     .planned_type = "due",
+    .sees_later_events = TRUE,
     .ignores_order_in_day = TRUE,
     .add_types = add_types,
     .describe = describe,
     .complete = complete,
     .check = safeguard_fund_check_change,
     .free_state = safeguard_fund_free_state,
+    .result_state_size = sizeof (SafeguardCommonState),
+    .clear_result_state = safeguard_common_state_clear,
     .evaluate = evaluate,
     .add_findings = add_findings,
     .add_steps = add_steps,

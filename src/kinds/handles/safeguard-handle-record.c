@@ -38,6 +38,8 @@ safeguard_handle_open_area (SafeguardPolicy *policy,
   SafeguardArea *area = safeguard_area_new_with_policy (NULL, policy, find_now (policy, input, at));
 
   safeguard_area_set_for_handle (area);
+  /* A question about the past does not make the later events typos. */
+  safeguard_area_set_today (area, G_MAXINT32);
 
   return area;
 }
@@ -45,9 +47,6 @@ safeguard_handle_open_area (SafeguardPolicy *policy,
 SafeguardResult *
 safeguard_handle_evaluate (SafeguardAreaRecord *record, SafeguardMoment at, GError **error)
 {
-  /* A question about the past does not make the later events typos. */
-  safeguard_area_set_today (record->area, G_MAXINT32);
-
   return at.day != 0 ? safeguard_area_record_evaluate_at (record, at, G_MAXINT64, error)
                      : safeguard_area_record_evaluate_untimed (record, G_MAXINT64, error);
 }

@@ -181,7 +181,7 @@ safeguard_incident_history_has_task (SafeguardResult *result,
 GHashTable *
 safeguard_incident_history_find_unchecked (const SafeguardIncidentHistory *self)
 {
-  const GPtrArray *reviews = self->result->attached[SAFEGUARD_ATTACHED_NOTE_REVIEWS];
+  const GPtrArray *reviews = safeguard_common_state (self->result)->note_reviews;
   GHashTable *notes = g_hash_table_new (NULL, NULL);
   const SafeguardIncidentReport *report;
 
@@ -338,8 +338,8 @@ is_later_concern (const SafeguardIncidentHistory *self,
 {
   return follows_decision (self, reading, report->time)
          || (!is_first_report (self, report->time)
-             && report->time.at.day
-                    > MAX (get_report (self, 0)->time.at.day, self->result->context.incident_day)
+             && report->time.at.day > MAX (get_report (self, 0)->time.at.day,
+                                           safeguard_incident_state (self->result)->harm.day)
              && !is_sign_for_criteria (self, (guint)report->said->fact));
 }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The kind of record "meeting": who attended, whether it was quorate, and its votes. */
 #include "safeguard-kind-meeting-private.h"
+#include "safeguard-common-state-private.h"
 
 #include "safeguard-actions-private.h"
 #include "safeguard-meeting-business-private.h"
@@ -173,6 +174,8 @@ const SafeguardKind safeguard_kind_meeting = {
     .describe = safeguard_meeting_describe,
     .check = safeguard_meeting_check,
     .free_state = safeguard_meeting_index_free,
+    .result_state_size = sizeof (SafeguardCommonState),
+    .clear_result_state = safeguard_common_state_clear,
     .evaluate = evaluate,
     .add_steps = add_steps,
     .add_tables = safeguard_meeting_add_tables,

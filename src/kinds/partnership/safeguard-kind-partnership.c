@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The kind of record "partnership": its posts, priorities and recurring duties. */
 #include "safeguard-kind-partnership-private.h"
+#include "safeguard-common-state-private.h"
 
 #include "safeguard-assurance-private.h"
 #include "safeguard-name-key-private.h"
@@ -695,6 +696,8 @@ const SafeguardKind safeguard_kind_partnership = {
     .takes_earlier_rules = TRUE,
     .describe = describe,
     .add_types = add_types,
+    .result_state_size = sizeof (SafeguardCommonState),
+    .clear_result_state = safeguard_common_state_clear,
     .evaluate = evaluate,
     .propose = propose,
     .add_steps = add_steps,
