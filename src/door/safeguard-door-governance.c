@@ -62,7 +62,7 @@ evaluate (const SafeguardSubject *subject,
     return NULL;
   if (subject->at != NULL && !is_on_later_day (subject->at, SAFEGUARD_RECORD (record)->events))
     {
-      safeguard_meeting_set_quorum_time (record->area, subject->at);
+      record->asked.quorum_time = safeguard_moment_from_date_time (subject->at);
       whole.at = NULL;
     }
 

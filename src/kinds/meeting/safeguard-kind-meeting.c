@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The kind of record "meeting": who attended, whether it was quorate, and its votes. */
 #include "safeguard-kind-meeting-private.h"
-#include "safeguard-common-state-private.h"
 
 #include "safeguard-actions-private.h"
 #include "safeguard-meeting-business-private.h"
@@ -9,8 +8,6 @@
 #include "safeguard-unused-events-private.h"
 #include "safeguard-vote-private.h"
 #include "safeguard-stray-names-private.h"
-
-#define QUORUM_TIME_KEY "safeguard-quorum-time"
 
 typedef struct
 {
@@ -48,13 +45,6 @@ is_recorded_as_unattended (const SafeguardContext *context)
   return g_strcmp0 (answer, "true") == 0;
 }
 
-void
-safeguard_meeting_set_quorum_time (SafeguardArea *area, GDateTime *at)
-{
-  g_object_set_data_full (G_OBJECT (area), QUORUM_TIME_KEY, g_date_time_ref (at),
-                          (GDestroyNotify)g_date_time_unref);
-}
-
 static gboolean
 evaluate (const SafeguardContext *context, SafeguardResult *result, GError **error)
 {
@@ -71,14 +61,12 @@ evaluate (const SafeguardContext *context, SafeguardResult *result, GError **err
     return FALSE;
   if (meeting != NULL)
     {
-      GDateTime *asked = g_object_get_data (G_OBJECT (context->area), QUORUM_TIME_KEY);
-      SafeguardMoment at
-          = asked != NULL ? safeguard_moment_from_date_time (asked) : meeting->moment;
+      const SafeguardMoment *at = &context->asked.quorum_time;
 
       meeting->is_attendance_unknown
           = meeting->attendees->len == 0 && !is_recorded_as_unattended (context);
       safeguard_result_take_part (
-          result, safeguard_meeting_ruling_new_sitting (meeting, asked != NULL ? &at : NULL));
+          result, safeguard_meeting_ruling_new_sitting (meeting, at->day != 0 ? at : NULL));
     }
   safeguard_unused_events_check_meeting (result);
   safeguard_stray_names_warn_quorum (result);
@@ -161,6 +149,17 @@ add_types (const SafeguardContext *context, GStrvBuilder *out)
   g_strv_builder_addv (out, (const char **)safeguard_meeting_event_types);
 }
 
+static void
+clear_result_state (gpointer state)
+{
+  SafeguardMeetingState *self = state;
+
+  g_clear_pointer (&self->quorums, g_hash_table_unref);
+  g_clear_pointer (&self->unplaced, g_hash_table_unref);
+  g_clear_pointer (&self->replies, g_hash_table_unref);
+  safeguard_common_state_clear (&self->common);
+}
+
 const SafeguardKind safeguard_kind_meeting = {
     .name = "meeting",
     .untimed_types
@@ -174,8 +173,8 @@ const SafeguardKind safeguard_kind_meeting = {
     .describe = safeguard_meeting_describe,
     .check = safeguard_meeting_check,
     .free_state = safeguard_meeting_index_free,
-    .result_state_size = sizeof (SafeguardCommonState),
-    .clear_result_state = safeguard_common_state_clear,
+    .result_state_size = sizeof (SafeguardMeetingState),
+    .clear_result_state = clear_result_state,
     .evaluate = evaluate,
     .add_steps = add_steps,
     .add_tables = safeguard_meeting_add_tables,

@@ -5,8 +5,6 @@
 #include "safeguard-kind-meeting-private.h"
 #include "safeguard-name-key-private.h"
 
-#define REPLIES_KEY "safeguard-decision-replies"
-
 /* Either string may be NULL. */
 static char *
 make_key (const char *words, const char *item)
@@ -51,7 +49,7 @@ make_event_key (SafeguardEvent *event, const char *field)
 static SafeguardReplies *
 look_up (SafeguardResult *result, SafeguardEvent *event, const char *field)
 {
-  GHashTable *index = g_object_get_data (G_OBJECT (result), REPLIES_KEY);
+  GHashTable *index = safeguard_meeting_state (result)->replies;
   g_autofree char *key = index != NULL ? make_event_key (event, field) : NULL;
 
   return index != NULL ? g_hash_table_lookup (index, key) : NULL;
@@ -60,16 +58,12 @@ look_up (SafeguardResult *result, SafeguardEvent *event, const char *field)
 void
 safeguard_replies_expect (SafeguardResult *result, SafeguardEvent *decision, SafeguardSpells spells)
 {
-  GHashTable *index = g_object_get_data (G_OBJECT (result), REPLIES_KEY);
+  SafeguardMeetingState *state = safeguard_meeting_state (result);
   SafeguardReplies replies = {spells, .objectors = g_hash_table_new (g_str_hash, g_str_equal)};
 
-  if (index == NULL)
-    {
-      index = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, free_replies);
-      g_object_set_data_full (G_OBJECT (result), REPLIES_KEY, index,
-                              (GDestroyNotify)g_hash_table_unref);
-    }
-  g_hash_table_insert (index, make_event_key (decision, "what"),
+  if (state->replies == NULL)
+    state->replies = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, free_replies);
+  g_hash_table_insert (state->replies, make_event_key (decision, "what"),
                        g_memdup2 (&replies, sizeof replies));
 }
 

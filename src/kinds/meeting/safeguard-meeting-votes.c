@@ -9,10 +9,6 @@
 #include "safeguard-unused-events-private.h"
 #include "safeguard-vote-steps-private.h"
 
-/* Both tables go by event id, because a result has its own copy of an event that it has dated. */
-#define QUORUMS_KEY "safeguard-decision-quorums"
-#define UNPLACED_KEY "safeguard-unplaced-business"
-
 typedef struct
 {
   SafeguardResult *result;
@@ -270,7 +266,7 @@ static SafeguardQuorate
 find_quorum (const Reader *self, SafeguardEvent *event, SafeguardSpells spells)
 {
   if (self->sitting->run_ends[spells.first] < spells.last)
-    g_hash_table_insert (g_object_get_data (G_OBJECT (self->result), UNPLACED_KEY),
+    g_hash_table_insert (safeguard_meeting_state (self->result)->unplaced,
                          (gpointer)safeguard_event_get_id (event),
                          (gpointer)find_untimed (self, event, spells));
 
@@ -315,14 +311,14 @@ mark_not_attending (const Reader *self, SafeguardVote *vote, SafeguardSpells spe
 SafeguardQuorate
 safeguard_meeting_get_decision_quorum (SafeguardResult *result, SafeguardEvent *decision)
 {
-  return GPOINTER_TO_UINT (g_hash_table_lookup (g_object_get_data (G_OBJECT (result), QUORUMS_KEY),
+  return GPOINTER_TO_UINT (g_hash_table_lookup (safeguard_meeting_state (result)->quorums,
                                                 safeguard_event_get_id (decision)));
 }
 
 const char *
 safeguard_meeting_find_untimed (SafeguardResult *result, SafeguardEvent *event)
 {
-  return g_hash_table_lookup (g_object_get_data (G_OBJECT (result), UNPLACED_KEY),
+  return g_hash_table_lookup (safeguard_meeting_state (result)->unplaced,
                               safeguard_event_get_id (event));
 }
 
@@ -342,8 +338,7 @@ add_decision (const Reader *self, SafeguardEvent *event, guint n_before)
 {
   if (self->sitting != NULL)
     g_hash_table_insert (
-        g_object_get_data (G_OBJECT (self->result), QUORUMS_KEY),
-        (gpointer)safeguard_event_get_id (event),
+        safeguard_meeting_state (self->result)->quorums, (gpointer)safeguard_event_get_id (event),
         GUINT_TO_POINTER (find_quorum (self, event, place (self, event, n_before))));
   if (safeguard_meeting_event_get_type_of (event) == SAFEGUARD_MEETING_DECISION
       && safeguard_meeting_get_decision_quorum (self->result, event) == SAFEGUARD_QUORATE_NO)
@@ -616,12 +611,8 @@ safeguard_meeting_add_votes (SafeguardResult *result, GError **error)
                    .later = later,
                    .awaited = awaited};
 
-  g_object_set_data_full (G_OBJECT (result), QUORUMS_KEY,
-                          g_hash_table_new (g_str_hash, g_str_equal),
-                          (GDestroyNotify)g_hash_table_unref);
-  g_object_set_data_full (G_OBJECT (result), UNPLACED_KEY,
-                          g_hash_table_new (g_str_hash, g_str_equal),
-                          (GDestroyNotify)g_hash_table_unref);
+  safeguard_meeting_state (result)->quorums = g_hash_table_new (g_str_hash, g_str_equal);
+  safeguard_meeting_state (result)->unplaced = g_hash_table_new (g_str_hash, g_str_equal);
 
   return read_business (&reader, error);
 }
