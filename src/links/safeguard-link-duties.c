@@ -61,10 +61,11 @@ follows_meetings (SafeguardLinkedRecord *partnership, const SafeguardBody *body)
       || safeguard_linked_record_evaluate (partnership) == NULL)
     return FALSE;
 
-  const GPtrArray *items = safeguard_result_peek_plan (partnership->result)->items;
+  const SafeguardPlan *plan = safeguard_result_peek_plan (partnership->result);
+  const GPtrArray *items = plan->items;
 
   for (guint i = 0; i < items->len; i++)
-    if (g_strcmp0 (safeguard_duty_item_get_id (items->pdata[i]), body->meets[0]) == 0)
+    if (g_strcmp0 (safeguard_duty_item_get_id (plan, items->pdata[i]), body->meets[0]) == 0)
       return safeguard_checklist_item_peek_parts (items->pdata[i])->clock != NULL;
 
   return FALSE;

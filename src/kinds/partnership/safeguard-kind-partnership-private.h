@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "safeguard-common-state-private.h"
 #include "safeguard-listing-private.h"
 #include "safeguard-plan-private.h"
 #include "safeguard-team-duty-private.h"
@@ -9,6 +10,21 @@
 /* A partnership's record gives no id for a meeting. So a date that it agreed, or a `duty-done`, is
  * taken to be for a meeting that was held up to this many days earlier. */
 #define SAFEGUARD_SAME_MEETING_DAYS 14
+
+/* What the evaluation of a partnership's record works out. The result owns it. */
+typedef struct
+{
+  SafeguardCommonState common;
+  SafeguardListing *priorities; /* their table, or NULL if there are none */
+} SafeguardPartnershipState;
+
+static inline SafeguardPartnershipState *
+safeguard_partnership_state (const SafeguardResult *result)
+{
+  g_assert (result->kind == &safeguard_kind_partnership);
+
+  return result->state;
+}
 
 /* Fails with UNKNOWN_EVENT unless @type completes a duty. (transfer full) */
 SafeguardFields *
@@ -24,8 +40,8 @@ SafeguardFields *safeguard_duties_describe_new_date (const SafeguardContext *con
                                                      GError **error);
 /* Call this once the duties are on the checklist. */
 void safeguard_duties_use_new_dates (SafeguardPlan *plan);
-/* The id of the duty whose current round is @item, or NULL for any other item. */
-const char *safeguard_duty_item_get_id (SafeguardChecklistItem *item);
+/* The id of the duty whose current round is @item, or NULL for any other item of @plan. */
+const char *safeguard_duty_item_get_id (const SafeguardPlan *plan, SafeguardChecklistItem *item);
 /* Such as "Overdue". */
 const char *safeguard_duty_item_describe_state (const SafeguardItemParts *item);
 SafeguardListing *safeguard_duties_make_table (SafeguardResult *result);

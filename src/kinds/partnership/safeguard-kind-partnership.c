@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The kind of record "partnership": its posts, priorities and recurring duties. */
 #include "safeguard-kind-partnership-private.h"
-#include "safeguard-common-state-private.h"
 
 #include "safeguard-assurance-private.h"
 #include "safeguard-name-key-private.h"
@@ -688,6 +687,15 @@ add_tables (const SafeguardContext *context, SafeguardResult *result, GPtrArray 
   safeguard_registers_add_tables (result, out);
 }
 
+static void
+clear_result_state (gpointer state)
+{
+  SafeguardPartnershipState *self = state;
+
+  g_clear_pointer (&self->priorities, safeguard_listing_free);
+  safeguard_common_state_clear (&self->common);
+}
+
 const SafeguardKind safeguard_kind_partnership = {
     .name = "partnership",
     .has_recommendations = TRUE,
@@ -696,8 +704,8 @@ const SafeguardKind safeguard_kind_partnership = {
     .takes_earlier_rules = TRUE,
     .describe = describe,
     .add_types = add_types,
-    .result_state_size = sizeof (SafeguardCommonState),
-    .clear_result_state = safeguard_common_state_clear,
+    .result_state_size = sizeof (SafeguardPartnershipState),
+    .clear_result_state = clear_result_state,
     .evaluate = evaluate,
     .propose = propose,
     .add_steps = add_steps,

@@ -8,8 +8,6 @@
 #include "safeguard-name-key-private.h"
 #include "safeguard-unused-events-private.h"
 
-#define TABLE "safeguard-priorities"
-
 /* The strings are borrowed from the events. */
 typedef struct
 {
@@ -110,14 +108,13 @@ safeguard_priorities_evaluate (SafeguardResult *result, const GPtrArray *events)
       update (one, result, event);
     }
   if (priorities->len > 0)
-    g_object_set_data_full (G_OBJECT (result), TABLE, make_table (result, priorities),
-                            (GDestroyNotify)safeguard_listing_free);
+    safeguard_partnership_state (result)->priorities = make_table (result, priorities);
 }
 
 void
 safeguard_priorities_add_table (SafeguardResult *result, GPtrArray *out)
 {
-  const SafeguardListing *table = g_object_get_data (G_OBJECT (result), TABLE);
+  const SafeguardListing *table = safeguard_partnership_state (result)->priorities;
 
   if (table != NULL)
     g_ptr_array_add (out, safeguard_listing_copy (table));

@@ -65,7 +65,8 @@ add_recorded (Duties *self, const SafeguardYearStored *stored)
 
   for (guint i = 0; items != NULL && i < items->len; i++)
     {
-      Recorded one = {stored, safeguard_duty_item_get_id (items->pdata[i]),
+      const SafeguardPlan *plan = safeguard_result_peek_plan (stored->result);
+      Recorded one = {stored, safeguard_duty_item_get_id (plan, items->pdata[i]),
                       safeguard_checklist_item_peek_parts (items->pdata[i])};
       const SafeguardItemParts *after
           = i + 1 < items->len ? safeguard_checklist_item_peek_parts (items->pdata[i + 1]) : NULL;
