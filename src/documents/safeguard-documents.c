@@ -316,18 +316,16 @@ safeguard_result_get_documents (SafeguardResult *self)
 {
   g_return_val_if_fail (SAFEGUARD_IS_RESULT (self) && self->kind != NULL, NULL);
 
-  static const char key[] = "safeguard-documents";
-
-  if (g_object_get_data (G_OBJECT (self), key) == NULL)
+  if (g_atomic_pointer_get (&self->documents) == NULL)
     {
       GListModel *list = list_documents (self);
 
       /* Another thread may have been quicker. */
-      if (!g_object_replace_data (G_OBJECT (self), key, NULL, list, g_object_unref, NULL))
+      if (!g_atomic_pointer_compare_and_exchange (&self->documents, NULL, list))
         g_object_unref (list);
     }
 
-  return g_object_get_data (G_OBJECT (self), key);
+  return g_atomic_pointer_get (&self->documents);
 }
 
 /**
