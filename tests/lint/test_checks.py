@@ -15,6 +15,7 @@ import check_digit_separators
 import check_file_jobs
 import check_floors
 import check_gir
+import check_hidden_data
 import check_limits
 import check_linters
 import check_links
@@ -36,6 +37,40 @@ class NationalIds(unittest.TestCase):
             path.write_text(code)
             uses = count_national_ids.count_uses(count_national_ids.read_code(path), {f'"{id}"' for id in ids})
         self.assertEqual(uses, 3)
+
+
+class HiddenData(unittest.TestCase):
+    KIND = {'kinds/fund/kind.c': 'const SafeguardKind safeguard_kind_fund = {\n    .name = "fund",\n};\n'}
+
+    def check(self, name, statement, caches=()):
+        code = f'/* A file. */\nstatic void\nwork (void)\n{{\n  {statement};\n}}\n'
+        return list(check_hidden_data.find_problems({name: code, **self.KIND}, caches))
+
+    def test_each_way_of_writing_is_reported_with_its_line(self):
+        for call in ('g_object_set_data', 'g_object_set_qdata_full', 'g_object_replace_qdata', 'g_object_steal_data'):
+            [problem] = self.check('kinds/risk/a.c', f'{call} (result, KEY, value)')
+            self.assertIn('src/kinds/risk/a.c:5: work()', problem)
+        self.assertEqual(self.check('links/a.c', '/* g_object_set_data (result) */ g_object_get_data (a, KEY)'), [])
+
+    def test_a_cache_allows_one_write_in_its_function_and_must_exist(self):
+        write, caches = 'g_object_replace_qdata (policy)', [('area/a.c', 'work')]
+        self.assertEqual(self.check('area/a.c', write, caches), [])
+        self.assertEqual(len(self.check('area/a.c', f'{write}; {write}', caches)), 1)
+        self.assertEqual(len(self.check('area/a.c', write, [('area/a.c', 'other')])), 2)
+        self.assertIn('Remove work()', self.check('area/a.c', 'return', caches)[0])
+
+    def test_area_must_not_recognise_a_kind(self):
+        for code, is_wrong in (('g_str_equal (self->kind->name, "fund")', True),
+                               ('strcmp ("fund",\n safeguard_area_record_get_kind (self))', True),
+                               ('g_strcmp0 (type->kind, "fund")', True),
+                               ('g_str_equal (kind->name, FUND)', True),
+                               ('result->kind == &safeguard_kind_fund', True),
+                               ('g_str_equal (type->kind, kind->name)', False),
+                               ('safeguard_json_add_text (json, "kind", kind->name)', False),
+                               ('g_param_spec_object ("fund", NULL)', False),
+                               ('result->kind->sees_later_events', False)):
+            self.assertEqual(len(self.check('area/a.c', code)), is_wrong, code)
+            self.assertEqual(self.check('links/a.c', code), [], code)
 
 
 class Releases(unittest.TestCase):
