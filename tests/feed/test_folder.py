@@ -18,9 +18,9 @@ class FolderTest(unittest.TestCase):
         temporary = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.file, self.folder = temporary / 'rows.csv', temporary / 'cases'
 
-    def sync(self, lines, **options):
+    def sync(self, lines, ago=0, **options):
         self.file.write_text('\n'.join(lines) + '\n')
-        return area().sync_folder(self.file, self.folder, **{'kind': 'concern', 'live_from': day(90), **options})
+        return area(ago).sync_folder(self.file, self.folder, **{'kind': 'concern', 'live_from': day(90), **options})
 
     def test_a_night(self):
         self.assertEqual((self.sync(ROWS, dry_run=True)['created'], self.folder.exists()), (8, False))
@@ -60,7 +60,7 @@ class FolderTest(unittest.TestCase):
 
     def test_a_change_of_not_held_names_the_record_whose_urgent_work_it_hides(self):
         lines = ['record,id,type,at,sexual-abuse', *(f'{row},' for row in ROWS[1:]), f'c1,a,facts,{day(10)},yes']
-        self.sync(lines)
+        self.sync(lines, ago=10)
         self.assertEqual(self.sync(lines, not_held=['step-done', 'strategy-discussion'])['protection_ended'], ['c1'])
 
     def test_an_error_still_reports_danger(self):

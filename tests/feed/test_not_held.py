@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """A source says once what it does not record, and that work is then not known instead of late."""
+import datetime
 import unittest
 
 import safeguard
-from feeding import Feed, abuse, accepted, area, child, day, name, rows, work
+from feeding import TODAY, Feed, abuse, accepted, area, child, day, name, rows, work
 
 ON_PLAN = f'{child(70)} ; 70 child-protection-plan-began ; 2 child-seen'
 IN_CARE = f'{child(15)} ; 15 became-looked-after placement-type=other ; 13 looked-after-child-visited'
@@ -24,7 +25,15 @@ def later(record, days):
 
 
 def lacking(not_held, *parts, **fields):
-    return Feed(*parts, live=400).send(*parts, not_held=not_held.split(), **fields)
+    """The feed has been live for 400 days, and each row arrived on its own date."""
+    given, feed = rows(*parts), Feed(live=400, ago=400)
+    for date in sorted({row['at'] for row in given}):
+        feed.send([row for row in given if row['at'] <= date], ago=(TODAY - datetime.date.fromisoformat(date)).days)
+    return feed.send(given, not_held=not_held.split(), **fields)
+
+
+def loaded_today(*parts, live):
+    return Feed(*parts, live=live).send(*parts, not_held=TABLES.split())
 
 
 def states(feed):
@@ -95,6 +104,10 @@ class TaskTest(unittest.TestCase):
             death = lacking('step-done child-death-response', accepted(20), f'{ago} facts child-died')
             self.assertEqual('child-death-response' in death.pressing, ago == 7)
 
+    def test_so_is_a_childs_immediate_safety(self):
+        self.assertEqual(['get-medical-help' in lacking(TABLES, OLD_PLAN, f'{ago} facts suicidal').work
+                          for ago in (7, 8)], [True, False])
+
     def test_the_warning_about_the_family_stays(self):
         summary = lacking('strategy-discussion step-done', abuse(20)).record.evaluate().summary
         self.assertEqual(summary.tell_family, Feed(abuse(20)).record.evaluate().summary.tell_family)
@@ -112,8 +125,24 @@ class NewsTest(unittest.TestCase):
                     self.assertFalse(tasks & work(later(feed.record, 8)))
 
     def test_a_first_load_has_news_only_if_it_was_recorded_lately(self):
-        self.assertEqual(lacking(TABLES, OLD_PLAN, f'9 {ABUSE}').pressing, set())
-        self.assertLessEqual(PROTECTION, lacking(TABLES, OLD_PLAN, f'9 {ABUSE} recorded={day(1)}').pressing)
+        self.assertEqual(loaded_today(OLD_PLAN, f'9 {ABUSE}', live=0).pressing, set())
+        self.assertLessEqual(PROTECTION, loaded_today(OLD_PLAN, f'9 {ABUSE} recorded={day(1)}', live=0).pressing)
+
+    def test_a_child_who_is_new_to_a_live_feed_brings_four_weeks_of_news(self):
+        for live in 1, 400, None:
+            for report, is_news in ((f'9 {ABUSE}', True), (f'28 {ABUSE}', True), (f'29 {ABUSE}', False),
+                                    (f'50 {ABUSE} recorded={day(28)}', True)):
+                with self.subTest(live=live, report=report):
+                    record = loaded_today(OLD_PLAN, report, live=live).record
+                    for days, tasks in (0, PROTECTION), (7, PROTECTION), (8, set()):
+                        self.assertEqual(PROTECTION & work(later(record, days)), tasks if is_news else set())
+
+    def test_a_copy_keeps_a_new_childs_news_but_not_a_first_loads_history(self):
+        for earlier in OLD_PLAN, child(9):
+            for live, tasks in (30, PROTECTION), (0, set()):
+                with self.subTest(earlier=earlier, live=live):
+                    typed = loaded_today(earlier, f'9 {ABUSE}', live=live).record.to_typed()
+                    self.assertEqual(PROTECTION & work(later(typed, 20)), tasks)
 
     def test_a_lesser_report_needs_a_decision(self):
         for news in 'facts neglect', 'went-missing', 'facts suicidal-thoughts':
@@ -130,8 +159,9 @@ class NewsTest(unittest.TestCase):
                               'child-death-notified', 'decide-on-harm'}, tasks)
 
     def test_work_that_is_not_known_gives_no_all_clear(self):
+        history = OLD_PLAN.replace('2 child-seen', '12 child-seen')
         for closure in '', '8 case-closed':
-            headline = lacking(TABLES, OLD_PLAN, '9 facts child-died', closure).record.evaluate().summary.headline
+            headline = lacking(TABLES, history, '9 facts child-died', closure).record.evaluate().summary.headline
             self.assertIn('not checked', headline)
             self.assertNotIn('Nothing', headline)
 
