@@ -22,19 +22,31 @@ has_state (JsonObject *task, const char *state)
   return g_str_equal (safeguard_json_text (task, "state"), state);
 }
 
+/* Only a child's case should have a worker and visits. (transfer full) */
+static char *
+describe_child (JsonObject *child)
+{
+  const char *worker = safeguard_json_text (child, "worker");
+
+  if (!json_object_get_boolean_member (child, "is_concern"))
+    return worker != NULL ? safeguard_shown_name (worker) : NULL;
+
+  g_autofree char *name = safeguard_shown_name (worker != NULL ? worker : "No worker");
+  g_autofree char *seen = safeguard_json_moment (child, "last_seen");
+
+  return g_strconcat (name, seen != NULL ? ", last seen " : ", no visit recorded", seen, NULL);
+}
+
 /* Such as "NEW    004817  C. Patel, last seen Tue 3 Nov 2026", and then a line for each task. */
 static void
 print_child (JsonObject *child, SafeguardPage *page)
 {
   const char *change = safeguard_json_text (child, "change");
-  const char *worker = safeguard_json_text (child, "worker");
   g_autofree char *mark = g_ascii_strup (change != NULL ? change : "", -1);
   g_autofree char *record = name_record (child);
-  g_autofree char *name = safeguard_shown_name (worker != NULL ? worker : "No worker");
-  g_autofree char *seen = safeguard_json_moment (child, "last_seen");
-  g_autofree char *line = g_strdup_printf ("%-6s %s  %s, %s%s", mark, record, name,
-                                           seen != NULL ? "last seen " : "no visit recorded",
-                                           seen != NULL ? seen : "");
+  g_autofree char *details = describe_child (child);
+  g_autofree char *line = g_strdup_printf ("%-6s %s%s%s", mark, record, details != NULL ? "  " : "",
+                                           details != NULL ? details : "");
 
   safeguard_page_whole_line (page, SAFEGUARD_TONE_PLAIN, line);
   for (guint i = 0; i < safeguard_json_length (child, "tasks"); i++)

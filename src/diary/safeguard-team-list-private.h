@@ -89,7 +89,8 @@ typedef struct
   const char *team, *worker;
   SafeguardDayNumber last_seen;
   SafeguardTeamChange change;
-  GArray *tasks; /* of SafeguardTeamTask, with the worst first */
+  GArray *tasks;       /* of SafeguardTeamTask, with the worst first */
+  gboolean is_concern; /* it is a child's case that was read */
 } SafeguardTeamEntry;
 
 typedef struct

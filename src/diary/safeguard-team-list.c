@@ -139,9 +139,12 @@ ensure_entry (const Grouping *self,
   SafeguardTeam *team = ensure_team (self, allocation.team);
 
   entry = g_new (SafeguardTeamEntry, 1);
-  *entry = (SafeguardTeamEntry){row->record, team->name, allocation.worker,
+  *entry = (SafeguardTeamEntry){row->record,
+                                team->name,
+                                allocation.worker,
                                 one != NULL ? one->last_seen : 0,
-                                .tasks = g_array_new (FALSE, FALSE, sizeof (SafeguardTeamTask))};
+                                .tasks = g_array_new (FALSE, FALSE, sizeof (SafeguardTeamTask)),
+                                .is_concern = one != NULL && one->is_child};
   g_hash_table_insert (self->entries, (gpointer)key, entry);
   g_ptr_array_add (team->entries, entry);
   team->has_other_kinds |= one != NULL ? !one->is_child : unread == NULL || !unread->is_unstored;
@@ -260,6 +263,7 @@ add_row (const Grouping *self, const SafeguardDueRow *row)
     {
       entry = ensure_entry (self, row, NULL, unread);
       entry->last_seen = one->last_seen;
+      entry->is_concern = one->is_child;
       add_task (entry, task);
     }
 }

@@ -77,6 +77,20 @@ class Missing(unittest.TestCase):
             feed = Feed(PROTECTED, f'{row} id=x').send(PROTECTED)
             self.assertEqual((feed.having('retracted'), list_dates(feed)), ({'x'}, list_dates(Feed(PROTECTED))))
 
+    def test_a_deleted_return_does_not_wait_for_its_interview_or_another_row(self):
+        kept = PLAN, '2 went-missing'
+        for other, waiting in ('', set()), ('5 became-looked-after id=y', {'y'}), ('4 child-seen id=y', set()):
+            with self.subTest(other):
+                feed = Feed(*kept, '1 child-found-or-returned id=x', other).send(*kept)
+                self.assertEqual((feed.table['x'], feed.having('to-decide')),
+                                 (('retracted', 'protection-ended'), waiting))
+                self.assertIn('report-missing', feed.work)
+
+    def test_an_enquiry_that_reopens_keeps_its_conference(self):
+        kept = accepted(20, 'abuse'), '18 strategy-discussion enquiry'
+        feed = Feed(*kept, '9 section-47-enquiry-completed conference id=x').send(*kept)
+        self.assertLessEqual({'section-47-enquiry', 'initial-conference'}, feed.work)
+
 
 class Amended(unittest.TestCase):
     def test_a_dropped_column_that_ends_danger_is_named_once(self):
@@ -149,6 +163,10 @@ class Rejected(unittest.TestCase):
     def test_so_is_a_yes_in_a_record_that_has_no_facts(self):
         feed = Feed('3 raised kind=between-practitioners by=school ; 1 facts sexual-abuse', kind='dispute')
         self.assertIn('read-row', feed.pressing)
+
+    def test_harm_is_not_read_in_a_record_that_is_not_about_a_child(self):
+        feed = Feed(f'3 raised what=Staffing ; 1 case-note text={TOLD}', kind='risk')
+        self.assertEqual(feed.work - Feed('3 raised what=Staffing', kind='risk').work, {'correct-row'})
 
     def test_a_row_that_only_identifies_the_child_is_only_corrected(self):
         self.assertEqual(Feed(PLAN, '0 facts date-of-birth=soon').work, Feed(PLAN).work | {'correct-row'})

@@ -2,6 +2,7 @@
 """Each team's morning list, from a feed's rows and from a record's own members."""
 import csv
 import io
+import itertools
 import json
 import tempfile
 import unittest
@@ -252,6 +253,14 @@ class Gone(unittest.TestCase):
         denied = feed(TUESDAY, [*on_plan('North'), {**report, 'immediate-danger': 'no'}], first)
         self.assertEqual(gone(TUESDAY, denied), [])
 
+    def test_the_table_has_lost_danger_straight_after_present_danger(self):
+        rows = [*on_plan('North'), row('facts', FRIDAY, **{'immediate-danger': 'yes'})]
+        due = by_team(TUESDAY, feed(MONDAY, assessed_late('North'), name='late'), feed(MONDAY, rows, name='now'),
+                      feed(TUESDAY, [], feed(MONDAY, rows, name='lost')))
+        self.assertEqual([record for record, _ in itertools.groupby(one['record'] for one in due)],
+                         ['now', 'lost', 'late', 'lost'])
+        self.assertTrue(pick(due, 'name', record='lost')[0][0].startswith('Immediate danger was reported'))
+
     def test_a_row_that_changes_its_type_shows_its_work(self):
         missing = row('went-missing', FRIDAY)
         first = feed(MONDAY, [*on_plan('North'), missing])
@@ -329,13 +338,13 @@ class Command(unittest.TestCase):
         self.top = Path(folder.name)
         self.cases = self.top / 'cases'
 
-    def sync(self, night, children, status=0):
+    def sync(self, night, children, status=0, time='T02:00'):
         with open(self.top / 'rows.csv', 'w', newline='') as file:
             writer = csv.DictWriter(file, COLUMNS)
             writer.writeheader()
             writer.writerows({'record': name, **one} for name, rows in children.items() for one in rows)
         done = run('sync', self.top / 'rows.csv', self.cases, '--area', 'rutland', '--kind', 'concern',
-                   '--live-from', LIVE_FROM, '--at', f'{night}T02:00')
+                   '--live-from', LIVE_FROM, '--at', night + time)
         self.assertEqual(done.returncode, status, done.stdout + done.stderr)
 
     def show(self, morning, *options, status=0):
@@ -387,13 +396,26 @@ class Command(unittest.TestCase):
         self.sync(MONDAY, {f'c-{n}': on_plan('North') for n in range(30)})
         report = row('facts', MONDAY, **{'immediate-danger': 'yes'})
         self.sync(TUESDAY, {'c-1': [*on_plan('South'), report]}, status=1)
-        # Only standard tables put a team in the night's state, so give it one as they do.
-        [path] = self.cases.glob('*/rutland-concern')
-        state = json.loads(path.read_text())
-        state['unstored'][0]['team'] = 'South'
-        path.write_text(json.dumps(state))
         self.assertEqual(pick(self.read_csv(TUESDAY, status=1), 'Record', 'Team', 'Last seen', Status='danger'),
                          [('c-1', 'North', '2026-11-05'), ('c-1', 'South', '2026-11-05')])
+
+    def test_a_held_night_sends_a_new_child_to_their_team(self):
+        self.sync(MONDAY, {f'c-{n}': on_plan('North') for n in range(30)})
+        self.sync(TUESDAY, {'new': [child('South', 'w-2'), row('went-missing', MONDAY)]}, status=1)
+        self.assertEqual(pick(self.read_csv(TUESDAY, status=1), 'Record', 'Team', 'Worker', Status='urgent'),
+                         [('new', 'South', 'w-2')])
+        self.assertIn('new  w-2\n', self.show(TUESDAY, status=1))
+
+    def test_a_sync_for_a_date_shows_no_time(self):
+        self.sync(MONDAY, {'c-1': assessed_late('North')}, time='')
+        self.assertIn('Last updated on Mon 9 Nov 2026.', self.show(TUESDAY))
+
+    def test_only_a_childs_case_lacks_a_worker_or_a_visit(self):
+        self.cases.mkdir()
+        late_incident().save(self.cases / 'incident.json')
+        self.assertRegex(self.show('2026-12-09'), r'needs action\.\s+\S+\n')
+        late_concern().save(self.cases / 'concern.json')
+        self.assertEqual(self.show('2026-12-09').count('No worker'), 1)
 
     def test_a_caseload_has_the_team_and_worker_from_the_rows(self):
         self.sync(MONDAY, {'c-1': assessed_late('Northfield', 'w-17')})
