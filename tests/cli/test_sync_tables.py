@@ -300,6 +300,34 @@ class OpenWorkTest(TablesTest):
                 self.assertIn(row, self.list_types(child))
                 self.assertIn(('001007', 'report-missing'), self.list_work(TUESDAY))
 
+    def test_cleared_end_date_reopens_work_although_a_row_is_unread(self):
+        self.add('missing', '67,001007,2026-11-06,Missing,2026-11-07,Y,Y')
+        self.add('person', '001008,2015-01-01,,')
+        self.add('missing', '68,001008,2026-11-06,Missing,2026-11-07,Y,Y')
+        self.set('cin_episodes', '13', 'close_date', '2026-11-02')
+        self.add('cp_plans', '70,,001002,2025-01-06,2025-03-03,N')
+        self.load()
+        reopened = {('001007', 'report-missing'), ('001008', 'report-missing'), ('001003', 'assessment')}
+        self.assertEqual(reopened & self.list_work(), set())
+        for key in '67', '68':
+            self.set('missing', key, 'end_date', '')
+        self.set('cin_episodes', '13', 'close_date', '')
+        self.tables['cp_plans'].pop()
+        self.add('missing', '69,,2026-11-08,Missing,,,')
+        self.load(at=TUESDAY, status=1)
+        self.assertLessEqual(reopened, self.list_work(TUESDAY))
+        # Its start is missing too, so retracting only this would reopen a finished plan.
+        self.assertIn('plan-end-2025-01-06', self.list_types('001002'))
+
+    def test_cleared_return_counts_although_the_childs_visit_is_unread(self):
+        self.add('missing', '67,001007,2026-11-06,Missing,2026-11-07,,')
+        self.load()
+        self.set('missing', '67', 'end_date', '')
+        self.set('cin_visits', '33', 'date', '31/11/2026')
+        self.load(at=TUESDAY, status=1)
+        self.assertIn(('001007', 'report-missing'), self.list_work(TUESDAY))
+        self.assertIn('visit-2026-10-28', self.list_types('001007'))
+
     def test_finished_row_without_a_child_allows_deletions(self):
         self.load()
         self.add('missing', '67,,2025-01-06,Missing,2025-01-07,Y,Y')
@@ -331,6 +359,13 @@ class OpenWorkTest(TablesTest):
         self.assertEqual(self.load('--accept', report['accept'])['created'], 7)
         self.add('cin_visits', f'35,001007,{MONDAY},Y')
         self.assertEqual(self.load(at=TUESDAY)['changed'], 1)
+
+    def test_so_does_any_needed_table_with_over_100_open_cases(self):
+        del self.tables['cin_plans'][1:], self.tables['cin_visits'][1:]
+        self.add_plans(101 - sum(not line[6] for line in self.tables['cin_episodes'][1:]))
+        self.assertEqual(self.load_held(at=MONDAY)['why'], {'table-empty'})
+        self.delete('002000')
+        self.assertEqual(self.load('--dry-run')['held'], [])
 
     def test_old_referral_with_a_worker(self):
         for key, (child, birth) in enumerate([('001008', '2015-01-01'), ('001009', '2015-01-01'),
@@ -497,6 +532,11 @@ class HeldTest(TablesTest):
         self.tables['cp_plans (1)'] = self.tables['cp_plans']
         self.assertIn('table-repeated', [one['why'] for one in self.load_held()['held']])
 
+    def test_a_placeholder_id_holds_the_night(self):
+        for key in range(100, 10100):
+            self.add('cp_visits', f'{key},001001,51,2026-11-03,Y')
+        self.assertEqual(self.load_held(at=MONDAY)['why'], {'too-large'})
+
     def test_held_night_names_children(self):
         self.load()
         self.tables.pop('cp_reviews')
@@ -547,6 +587,22 @@ class ReturnsTest(TablesTest):
         self.assertEqual({pair for pair in self.list_work('2026-03-31') if 'manager' not in pair[1]},
                          {('A', 'assessment'), ('B', 'review-conference'), ('D', 'looked-after-later-review')})
         self.assertEqual(self.list_types('E')['breaks-2025-06-02'], 'short-breaks-began')
+
+    def test_unknown_legal_status_starts_care_and_is_queried(self):
+        statuses = {'D': 'V2', 'E': 'e1', 'F': 'V9', 'G': ''}
+        self.file('tables/episodes.csv', 'CHILD,DECOM,RNE,LS,PLACE,DEC,REC\n' + ''.join(
+            f'{child},02/06/2025,S,{status},U6,,\n' for child, status in statuses.items()))
+        report = self.sync(None, at='2026-03-31')
+        self.assertEqual([query['record'] for query in report['queries']], ['F', 'G'])
+        for child in statuses:
+            self.assertEqual(self.list_types(child)['care-2025-06-02'], 'became-looked-after')
+
+    def test_child_who_is_only_in_ssda903_has_a_record_or_is_named(self):
+        self.file('tables/header.csv', 'CHILD,SEX,DOB\nD,1,01/02/2015\nF,2,01/02/2015\nAdult,2,01/02/2005\n')
+        self.file('tables/reviews.csv', 'CHILD,DOB,REVIEW\nD,01/02/2015,20/06/2025\nG,01/02/2015,12/09/2025\n')
+        report = self.sync(None, at='2026-03-31')
+        self.assertEqual(set(self.read_files()), {f'{child}.json' for child in 'ABCDE'})
+        self.assertEqual([query['record'] for query in report['queries']], ['F', 'G'])
 
     def test_list_after_the_year_is_out_of_date(self):
         self.assertEqual(self.sync(None)['returns_end'], '2026-03-31')

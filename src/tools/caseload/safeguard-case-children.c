@@ -227,5 +227,7 @@ safeguard_case_rows_end_children (SafeguardCaseRows *self)
       if (child->death == 0)
         child->death = child->ended_by_death;
     }
-  g_hash_table_remove_all (self->lives);
+  /* A sync still has to name those who are in no other file. */
+  if (self->history == NULL)
+    g_hash_table_remove_all (self->lives);
 }

@@ -41,3 +41,5 @@ enum
 /* The code may be in a longer text, such as "h) A4: Placed for adoption". */
 guint safeguard_case_code_read_legal_status (const char *text);
 guint safeguard_case_code_read_placement (const char *text);
+/* Whether it is one of SSDA903's legal statuses. */
+gboolean safeguard_case_code_is_care_status (const char *text);

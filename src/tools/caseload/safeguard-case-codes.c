@@ -180,6 +180,20 @@ safeguard_case_code_read_legal_status (const char *text)
   return 0;
 }
 
+gboolean
+safeguard_case_code_is_care_status (const char *text)
+{
+  static const char *const others[] = {"d1", "e1", "j1", "j2", "j3", "l3", "v2"};
+
+  for (guint i = 0; i < G_N_ELEMENTS (others); i++)
+    if (has_word (text, others[i]))
+      return TRUE;
+
+  guint status = safeguard_case_code_read_legal_status (text);
+
+  return status != 0 && status != SAFEGUARD_CASE_STATUS_PRIVATE_FOSTERING;
+}
+
 guint
 safeguard_case_code_read_placement (const char *text)
 {

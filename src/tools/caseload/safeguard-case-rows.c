@@ -186,7 +186,11 @@ safeguard_case_frame_set (SafeguardCaseFrame *self,
           return *value != 0 || safeguard_case_code_is_not_recorded (text);
         }
       if (field == SAFEGUARD_CASE_FIELD_LEGAL_STATUS)
-        *value = safeguard_case_code_read_legal_status (text);
+        {
+          *value = safeguard_case_code_read_legal_status (text);
+          self->unread
+              |= safeguard_case_code_is_care_status (text) ? 0 : SAFEGUARD_CASE_BIT (field);
+        }
       if (field == SAFEGUARD_CASE_FIELD_ENDED_WITH
           || field == SAFEGUARD_CASE_FIELD_CARE_EPISODE_ENDED_WITH)
         *value = safeguard_case_code_is_death (text) ? 1 : 0;
