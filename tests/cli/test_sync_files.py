@@ -76,6 +76,10 @@ class Cells(NightTest):
                     row = self.load(content)['1']
                     self.assertEqual((row['text'], row['at']), (text, '2026-12-01'))
 
+    def test_prose_is_trimmed_and_can_be_in_windows_1252(self):
+        content = join_lines(NOTES, 'c1,1,note,2026-12-01,"  It’s  warm. "').encode('cp1252')
+        self.assertEqual(self.load(content)['1']['text'], 'It’s  warm.')
+
     def test_null_is_not_a_note(self):
         report = self.sync(join_lines(NOTES, 'c1,1,note,2026-12-01,NULL'), status=1)
         self.assertEqual([problem['outcome'] for problem in report['problems']], ['rejected'])

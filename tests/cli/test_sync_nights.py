@@ -47,6 +47,15 @@ class NotHeld(NightTest):
         _, listed, _ = self.run_command('show', 'cases', '--at', MORNING, '--csv')
         self.assertEqual((listed.count('first-review-conference'), listed.count('core-group')), (2, 0))
 
+    def test_so_are_its_exceptions(self):
+        lines = ['record,id,type,at,record-keeper', *(
+            f'c{n},a,facts,2026-11-02,social-worker\nc{n},b,became-looked-after,2026-11-02,' for n in (2, 3))]
+        self.sync(join_lines(*lines[:2]), '--not-held', 'step-done', '--held', 'care-plan')
+        self.sync(join_lines(*lines))
+        listed = {(row['Record'], row['Checklist id'].split('@')[0]) for row in self.list_due()}
+        self.assertEqual({(record, task) for record, task in listed if task in ('care-plan', 'placement-plan')},
+                         {('c2', 'care-plan'), ('c3', 'care-plan')})
+
 
 class Limits(NightTest):
     def load(self, count):
@@ -394,6 +403,10 @@ class Report(NightTest):
         self.assertRegex(self.print_report(amended), 'danger.* c1')
         self.assertEqual([self.sync(None)['danger_ended'] for _ in range(2)], [['c1'], []])
 
+    def test_or_a_mark_of_a_missing_value(self):
+        self.sync(make_file([*make_rows(2), DANGER]))
+        self.assertEqual(self.sync(make_file([*make_rows(2), DANGER.replace('yes', 'N/A')]))['danger_ended'], ['c1'])
+
     def test_it_names_a_record_whose_deadline_an_amendment_ends(self):
         self.sync(make_file([make_row('c1', 1, 'became-looked-after', '2026-12-01')]))
         self.assertIn('c1', self.print_report([make_row('c1', 1, 'child-seen', '2026-12-01')]))
@@ -435,6 +448,11 @@ class Time(NightTest):
     def test_a_fund_need_not_be_fed_every_night(self):
         self.sync(join_lines('record,id,type,at,heading,pence', 'f,1,paid,2026-12-01,training,100'), kind='fund')
         self.assertFalse(self.is_out_of_date(at='2026-12-30'))
+
+    def test_todays_date_means_now(self):
+        self.sync(make_file([make_row('c1', 1, 'child-seen', '2026-12-01')]), at='today')
+        recorded = datetime.datetime.fromisoformat(self.read_rows('c1')['1']['recorded'])
+        self.assertLessEqual(recorded, datetime.datetime.now(datetime.timezone.utc))
 
     def test_at_is_the_time_of_the_night(self):
         content = make_file([make_row('c1', 1, 'child-seen', '2026-12-08 15:00')])

@@ -41,6 +41,10 @@ class CopyTest(unittest.TestCase):
         for feed in first_load(CLOSED), first_load(unseen).send(unseen, not_held=['see-in-assessment']):
             self.assertEqual(copy(feed).evaluate().status, 'closed')
 
+    def test_old_danger_that_nobody_ended_is_shown_again(self):
+        feed = first_load(child(400), '400 facts immediate-danger ; 390 case-closed')
+        self.assertEqual((feed.danger, copy(feed).evaluate().summary.danger), (False, True))
+
     def test_work_that_was_not_known_is_asked_about_and_is_not_late(self):
         typed = copy(Feed(ON_PLAN).send(ON_PLAN, not_held=['core-group-held', 'step-done']))
         [task] = [item for item in list_open(typed) if item.act == 'core-group-held']

@@ -64,6 +64,11 @@ class Closures(unittest.TestCase):
                       first_load(child(400), '400 child-protection-plan-began ; 300 case-closed').work)
         self.assertTrue(first_load(child(400), '400 referral-received ; 350 went-missing ; 300 case-closed').pressing)
 
+    def test_so_does_care_or_an_enquiry(self):
+        for start, task in (('became-looked-after', 'looked-after-first-review'),
+                            ('strategy-discussion enquiry', 'section-47-enquiry')):
+            self.assertIn(task, first_load(accepted(400, 'abuse'), f'390 {start} ; 300 case-closed').work)
+
     def test_so_does_early_help(self):
         feed = first_load(child(400), '300 early-help-began ; 290 no-further-action')
         self.assertIn('early-help-review', feed.work)
@@ -72,9 +77,10 @@ class Closures(unittest.TestCase):
         refused = f'{abuse(400)} ; 398 no-further-action'
         self.assertEqual([DISCUSSION in first_load(refused, f'{ago} referral-received').work for ago in (306, 305)],
                          [True, False])
-        self.assertEqual([DISCUSSION in first_load(abuse(ago + 9), f'{ago + 7} no-further-action',
-                                                   f'{ago} decision-challenged').work
-                          for ago in (92, 93)], [True, False])
+        for type in 'decision-challenged', 'referral-sent', 'referral-decided':
+            self.assertEqual([DISCUSSION in first_load(abuse(ago + 9), f'{ago + 7} no-further-action',
+                                                       f'{ago} {type}').work
+                              for ago in (92, 93)], [True, False], type)
 
     def test_a_recent_closure_is_live_if_it_names_another_report_or_was_recorded_later(self):
         self.assertIn(DISCUSSION, first_load(
@@ -145,6 +151,11 @@ class OpenCases(unittest.TestCase):
         self.assertEqual([is_asked(29), is_asked(28), is_asked(100, 'facts goes-missing self-harm')],
                          [False, True, True])
 
+    def test_an_old_conference_ends_the_decision_on_its_report(self):
+        report = f'{self.LONG_PLAN} ; 200 facts neglect'
+        self.assertEqual(['decide-on-harm' in first_load(report, conference).work
+                          for conference in ('', '180 initial-conference-held')], [True, False])
+
     def test_the_leaving_care_assessment_is_still_owed(self):
         feed = Feed(child(730, '2010-04-15'), '730 became-looked-after placement-type=other', live=200)
         self.assertIn('leaving-care-assessment', feed.work)
@@ -162,7 +173,8 @@ class Checks(unittest.TestCase):
     def test_a_second_start_is_questioned(self):
         self.assertIn('check', Feed(self.OVERLAP, live=400).listed)
         self.assertIn('check', first_load(self.OVERLAP, '150 looked-after-review-held').listed)
-        self.assertIn('check', Feed('30 child-protection-plan-began ; 20 child-protection-plan-began').listed)
+        for start in 'child-protection-plan-began', 'child-in-need-plan-began', 'early-help-began':
+            self.assertIn('check', Feed(f'30 {start} ; 20 {start}').listed, start)
         self.assertNotIn('check', Feed(self.OVERLAP.replace('201', '199'), live=400).listed)
 
     def test_a_closed_case_gets_no_check_from_old_rows(self):

@@ -32,6 +32,11 @@ class Roles(unittest.TestCase):
             feed = first_load([{**row, 'id': id} for row, id in zip(endings, ids)])
             self.assertEqual((feed.record.evaluate().status, feed.listed), ('closed', []))
 
+    def test_a_row_follows_the_note_that_it_names(self):
+        feed = Feed(PLAN, f'1T09:00 note-reviewed note=n id=a ; 1T15:00 note text={TOLD} id=n')
+        self.assertEqual((feed.having('rejected'), [event['id'] for event in feed.record.current_events[-2:]]),
+                         (set(), ['n', 'a']))
+
     def test_rows_of_one_type_are_ordered_by_what_they_say(self):
         orders = set()
         for ids in itertools.permutations('abc'):

@@ -114,6 +114,15 @@ class ValuesTest(unittest.TestCase):
             for fields in wrong:
                 self.assertRaises(ERRORS, record.add, 'facts', fields)
 
+    @unittest.skipUnless(pandas, 'needs pandas')
+    def test_a_data_frame_gives_a_feeds_rows(self):
+        rows = pandas.DataFrame([{'id': 1, 'type': 'facts', 'at': pandas.Timestamp('2026-07-01'), 'age': 8},
+                                 {'id': 2, 'type': 'child-seen', 'at': pandas.Timestamp('2026-07-02')}])
+        record = make('concern')
+        self.assertEqual([row['outcome'] for row in record.sync(rows).rows], ['added'] * 2)
+        self.assertEqual([(event['id'], event['at']) for event in record.current_events],
+                         [('1', '2026-07-01'), ('2', '2026-07-02')])
+
 
 class FutureTest(unittest.TestCase):
     def test_every_kind_counts_a_fast_clock(self):
