@@ -356,6 +356,11 @@ class WrongPupil(unittest.TestCase):
         self.assertEqual(tasks(record), tasks(self.start(LATE)))
         self.assertFalse(self.names_it(record))
 
+    def test_a_note_that_was_entered_in_error_is_checked_only_for_danger(self):
+        for reason, expected in (('Entered in error', {'n1'}), ('A mistake', {'n1'}), ('Typing mistake', {'n1', 'n2'}),
+                                 ('A mistake, will retype', {'n1', 'n2'})):
+            self.assertEqual(set(self.checks(self.after_ordinary_note(KNIFE, ABUSE, reason=reason))), expected, reason)
+
     def test_each_withdrawn_note_has_its_own_check(self):
         for reason, expected in ('Will retype', {'n1', 'n2', 'n3'}), ('Wrong pupil', {'n1', 'n2'}):
             record = self.after_ordinary_note(KNIFE, OVERDOSE, ABUSE, reason=reason)

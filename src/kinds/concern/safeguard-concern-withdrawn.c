@@ -20,6 +20,10 @@ static const char wrong_child[]
     = "^\\W*((this|it|note|was|entered|added|put|typed|recorded|on|to|for|against|the)\\s+)*"
       "wrong\\s+(pupil|child|student)(\\W+s\\s+(record|file))?\\W*$";
 
+/* The same for a note that should never have been made. "Typing mistake" means something else. */
+static const char in_error[]
+    = "^\\W*((this|it|note|was|entered|added|recorded|a|an|in|by)\\s+)*(mistake|error)\\W*$";
+
 /* Whether @entry only described the child on the day that @note was typed, or only followed it up.
  */
 static gboolean
@@ -147,8 +151,9 @@ was_started_before (const SafeguardConcernFile *file, SafeguardEvent *note)
   return FALSE;
 }
 
+/* Whether the reason for withdrawing @note matches the regular expression @pattern. */
 static gboolean
-was_on_wrong_child (SafeguardResult *result, SafeguardEvent *note)
+has_reason (SafeguardResult *result, SafeguardEvent *note, const char *pattern)
 {
   g_autoptr (GHashTable) ids = g_hash_table_new (g_str_hash, g_str_equal);
 
@@ -166,10 +171,16 @@ was_on_wrong_child (SafeguardResult *result, SafeguardEvent *note)
 
       const char *reason = safeguard_event_peek_particular (event, SAFEGUARD_FIELD_REASON);
 
-      return reason != NULL && g_regex_match_simple (wrong_child, reason, G_REGEX_CASELESS, 0);
+      return reason != NULL && g_regex_match_simple (pattern, reason, G_REGEX_CASELESS, 0);
     }
 
   return FALSE;
+}
+
+static gboolean
+was_on_wrong_child (SafeguardResult *result, SafeguardEvent *note)
+{
+  return has_reason (result, note, wrong_child);
 }
 
 static gboolean
@@ -391,7 +402,8 @@ leaves_harm (const Search *search, SafeguardEvent *note, const SafeguardNotes *r
   if (facts->len == 0 && is_harm (read->hint))
     g_ptr_array_add (facts, (gpointer)safeguard_hint_get_fact (read->hint));
   if (facts->len == 0 || was_on_wrong_child (search->plan->result, note)
-      || was_closed_after (search, note) || is_answered (search, note, facts->pdata[0]))
+      || has_reason (search->plan->result, note, in_error) || was_closed_after (search, note)
+      || is_answered (search, note, facts->pdata[0]))
     return FALSE;
   for (guint i = 0; i < facts->len; i++)
     if (!is_repeated (search, note, facts->pdata[i]))
