@@ -240,6 +240,23 @@ class Incidents(unittest.TestCase):
         self.assertEqual(read(incident)['steps'][0]['checklist_id'], 'notification-sent')
         self.assertIn('steps/0/do', read(incident)['left_out'])
 
+    def test_a_late_rapid_review_gives_its_date_once(self):
+        incident = start('incident', '2026-12-01', 'kent')
+        incident.add('facts', at='2026-10-01', child_seriously_harmed=True, abuse_or_neglect=True, in_area=True,
+                     immediate_danger=False)
+        incident.add('authority-aware', at='2026-10-01')
+        incident.add('notification-sent', at='2026-10-02')
+        for action in 'other-children', 'strategy-discussion':
+            incident.add('immediate-action-done', at='2026-10-05', action=action)
+        for event in ('partners-aware', 'information-requested', 'rapid-review-convened', 'facts-gathered',
+                      'immediate-action-determined', 'improvements-considered', 'review-undertaken'):
+            incident.add(event, at='2026-10-05')
+        for partner in 'local-authority', 'health', 'police':
+            incident.add('partner-signed-off', at='2026-10-05', by=partner)
+        summary = incident.evaluate().summary
+        self.assertEqual(summary.steps[0].checklist_id, 'rapid-review-sent')
+        self.assertEqual(summary.to_text().count('Fri 23 Oct 2026'), 1)
+
     def test_a_step_to_notify_hides_the_row_after_a_contrary_decision(self):
         incident = self.start('2026-11-11', '2026-11-09', child_seriously_harmed=True,
                               abuse_or_neglect_known_or_suspected=True)
