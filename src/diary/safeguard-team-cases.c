@@ -3,6 +3,7 @@
 #include "safeguard-team-list-private.h"
 
 #include "safeguard-calendar-private.h"
+#include "safeguard-concern-not-checked-private.h"
 #include "safeguard-concern-stages-private.h"
 #include "safeguard-feed-log-private.h"
 #include "safeguard-feed-notices-private.h"
@@ -220,6 +221,7 @@ safeguard_team_cases_add (SafeguardTeamCases *self, const SafeguardKeptRecord *r
   SafeguardDueRecord name = safeguard_kept_record_get_names (record);
   SafeguardTeamCase *one = g_hash_table_lookup (self->by_name, &name);
   SafeguardMoment since = find_last_working_day (result);
+  guint n_unchecked = safeguard_concern_count_unchecked_tasks (result);
 
   /* Diverged copies are one child. */
   if (one == NULL)
@@ -239,6 +241,7 @@ safeguard_team_cases_add (SafeguardTeamCases *self, const SafeguardKeptRecord *r
         g_hash_table_insert (self->fed_by_id, (gpointer)one->record.id, one);
     }
   one->is_open |= safeguard_result_get_status (result) != SAFEGUARD_RECORD_STATUS_CLOSED;
+  one->n_unchecked_tasks = MAX (one->n_unchecked_tasks, n_unchecked);
   if (one->is_child)
     one->last_seen = MAX (one->last_seen, safeguard_concern_find_last_visit (result));
   if (result->log->len > 0

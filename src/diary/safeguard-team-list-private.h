@@ -23,6 +23,7 @@ typedef struct
   SafeguardDueRecord record; /* it has no path */
   SafeguardAllocation allocation;
   SafeguardDayNumber last_seen; /* or 0 */
+  guint n_unchecked_tasks;
   gboolean is_open, is_fed, is_child;
   gboolean has_moved; /* from another team, since the last working day */
   /* Each is NULL if it would be empty. The first two are sets of checklist ids. */
@@ -104,6 +105,8 @@ typedef struct
   const char *name;   /* NULL for "No team" */
   GPtrArray *entries; /* of SafeguardTeamEntry, with the worst first */
   GArray *gone;       /* of SafeguardTeamGone, with danger first */
+  guint n_unchecked_tasks;
+  guint n_queries; /* about its open cases */
   gboolean has_other_kinds;
 } SafeguardTeam;
 

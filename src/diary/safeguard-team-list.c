@@ -244,6 +244,8 @@ add_row (const Grouping *self, const SafeguardDueRow *row)
   if (is_query (self, row, one))
     {
       self->list->n_queries++;
+      if (one->is_open)
+        ensure_team (self, one->allocation.team)->n_queries++;
       return;
     }
   if (!is_pressing (row) && row->state != SAFEGUARD_DUE_STATE_CHECK)
@@ -272,8 +274,8 @@ add_row (const Grouping *self, const SafeguardDueRow *row)
 static void
 add_case (const Grouping *self, const SafeguardTeamCase *one)
 {
-  if (one->is_open)
-    ensure_team (self, one->allocation.team);
+  if (one->is_open || one->n_unchecked_tasks > 0)
+    ensure_team (self, one->allocation.team)->n_unchecked_tasks += one->n_unchecked_tasks;
   for (guint i = 0; one->gone != NULL && i < one->gone->len; i++)
     {
       SafeguardTeamGone gone = {one, &g_array_index (one->gone, SafeguardGoneWork, i)};

@@ -187,6 +187,24 @@ class Lists(unittest.TestCase):
         self.assertIn(due.not_checked, whole.answer['summary']['notices'])
         self.assertIsNone(by_team(MONDAY, feed(MONDAY, assessed_late('North'))).not_checked)
 
+    def test_no_headline_gives_an_all_clear_while_a_task_is_not_known(self):
+        late = feed(MONDAY, assessed_late('North'), not_held=['assessment-completed'])
+        quiet = feed(MONDAY, on_plan('South'), name='c-2')
+        north, south = by_team(MONDAY, late, quiet).teams
+        self.assertRegex(north['headline'], r'\d tasks? could not be checked')
+        self.assertIn('nothing is overdue', south['headline'])
+        whole = open_area(MONDAY).list_due(late).answer
+        self.assertGreater(whole['n_not_checked'], 0)
+        self.assertRegex(whole['summary']['headline'], r'\d tasks? could not be checked')
+        self.assertNotIn('No actions are due', whole['summary']['headline'])
+        self.assertEqual(open_area(MONDAY).caseload([late], year=MONDAY).answer['work_not_known']['count'], 1)
+        self.assertNotIn('work_not_known', open_area(MONDAY).caseload([quiet], year=MONDAY).answer)
+
+    def test_a_rejected_row_gives_its_team_no_all_clear(self):
+        record = feed(MONDAY, [*on_plan('North'), row('child-seen', '2026-11-31')])
+        self.assertIn('more may be due', by_team(MONDAY, record).teams[0]['headline'])
+        self.assertEqual(open_area(MONDAY).caseload([record], year=MONDAY).answer['work_not_known']['count'], 1)
+
     def test_a_list_cannot_be_filtered_or_grouped_in_another_way(self):
         for options, code in [({'by': 'worker'}, 'wrong-value'), ({'by': 'team', 'owner': 'police'}, 'wrong-value'),
                               ({'by': ['team']}, 'wrong-type')]:

@@ -9,6 +9,9 @@
 /* Plain phrases, such as "core groups". They depend on the source, and not on the child's tasks.
  * Returns NULL if there are none, or if @result is not a concern's. (transfer full) */
 GStrv safeguard_concern_list_not_checked (SafeguardResult *result);
+/* How many of the child's tasks would be open now, but cannot be checked. It is 0 if @result is not
+ * a concern's. */
+guint safeguard_concern_count_unchecked_tasks (SafeguardResult *result);
 /* The finding `not-checked`. (transfer full) (nullable) */
 SafeguardFinding *safeguard_concern_find_not_checked (SafeguardResult *result);
 /* Passes the source's `not-held` and `held`, if it has any, to @casework. */

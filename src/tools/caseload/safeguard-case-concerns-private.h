@@ -25,6 +25,7 @@ typedef struct _SafeguardCaseConcerns
   char *unsynced;             /* see safeguard_unsynced_describe() */
   /* What the records need today, apart from the duties that a caseload lists. */
   guint n_in_danger, n_to_protect, n_other_overdue;
+  guint n_unknown; /* tasks that a source does not record, and its rejected rows */
 } SafeguardCaseConcerns;
 
 /* --- safeguard-case-concerns-read.c */

@@ -665,7 +665,8 @@ safeguard_caseload_count_unknown_work (const SafeguardCaseload *self)
   /* The other gaps are about work that has ended, or about a measure. */
   return count_uncovered (rows) + rows->n_lost + rows->n_partly_lost + (guint)rows->n_left_out
          + rows->n_unread_starts + rows->n_gaps[SAFEGUARD_CASE_GAP_ASSESSMENT]
-         + rows->n_gaps[SAFEGUARD_CASE_GAP_REFERRAL] + rows->n_gaps[SAFEGUARD_CASE_GAP_PLAN_STATUS];
+         + rows->n_gaps[SAFEGUARD_CASE_GAP_REFERRAL] + rows->n_gaps[SAFEGUARD_CASE_GAP_PLAN_STATUS]
+         + (rows->concerns != NULL ? rows->concerns->n_unknown : 0);
 }
 
 gboolean

@@ -18,7 +18,7 @@ typedef struct
 
 typedef struct
 {
-  guint actions, others, uncertain;
+  guint actions, others, uncertain, undated;
   gboolean has_uncertain_other;
 } Overdue;
 
@@ -34,6 +34,9 @@ describe_overdue (const Overdue *overdue, gboolean is_complete)
 {
   guint certain = overdue->actions + overdue->others;
 
+  if (certain + overdue->uncertain == 0 && is_complete && overdue->undated > 0)
+    return g_strdup_printf ("%u open %s no due date, and nothing else in these files is overdue",
+                            overdue->undated, overdue->undated > 1 ? "actions have" : "action has");
   if (certain + overdue->uncertain == 0)
     return g_strdup (is_complete ? "Nothing in these files is overdue"
                                  : "It is not known whether anything is overdue");
@@ -91,13 +94,16 @@ write_figure (const KeyFigure *figure, SafeguardJson *builder)
 
 /* Writes the figures for overdue and upcoming items, and returns the headline. (transfer full) */
 static char *
-write_due_figures (const SafeguardYearAsked *asked, gboolean is_complete, SafeguardJson *builder)
+write_due_figures (const SafeguardYearAsked *asked,
+                   gboolean is_complete,
+                   guint n_undated,
+                   SafeguardJson *builder)
 {
   g_autoptr (GArray) statuses = safeguard_year_get_due_statuses (asked);
   g_autoptr (GArray) overdue_rows = g_array_new (FALSE, FALSE, sizeof (guint));
   g_autoptr (GArray) soon_rows = g_array_new (FALSE, FALSE, sizeof (guint));
   gboolean is_provisional = is_table_provisional (asked, "late");
-  Overdue overdue = {0};
+  Overdue overdue = {.undated = n_undated};
 
   for (guint i = 0; i < statuses->len; i++)
     {
@@ -160,8 +166,8 @@ add_incidents (const SafeguardYearAsked *asked, GPtrArray *alerts)
     g_ptr_array_insert (alerts, (gint)first, most_urgent);
 }
 
-/* These are in neither list, however long they have been open. */
-static void
+/* These are in neither list, however long they have been open. Returns how many there are. */
+static guint
 add_undated_actions (const SafeguardYearAsked *asked, GPtrArray *caveats)
 {
   g_autoptr (GPtrArray) actions = safeguard_year_select_open_actions (asked);
@@ -175,6 +181,8 @@ add_undated_actions (const SafeguardYearAsked *asked, GPtrArray *caveats)
         g_ptr_array_add (names, (char *)safeguard_year_name (action->title, action->ref));
     }
   safeguard_year_report_some (caveats, "Open actions with no due date, so not counted", names);
+
+  return names->len;
 }
 
 void
@@ -204,7 +212,8 @@ safeguard_year_write_overview (const SafeguardYearAsked *asked, SafeguardJson *b
   if (asked->records->not_used != NULL)
     g_ptr_array_add (notices, g_strdup (asked->records->not_used));
 
-  add_undated_actions (asked, caveats);
+  guint n_undated = add_undated_actions (asked, caveats);
+
   if (asked->records->actions->len == 0)
     g_ptr_array_add (caveats, g_strdup ("No actions were found in the files."));
   safeguard_year_add_lapsed_rules (asked, notices);
@@ -214,7 +223,7 @@ safeguard_year_write_overview (const SafeguardYearAsked *asked, SafeguardJson *b
   safeguard_json_begin_object (builder);
   safeguard_json_begin_list (builder, "key_figures");
 
-  g_autofree char *headline = write_due_figures (asked, are_dates_clear, builder);
+  g_autofree char *headline = write_due_figures (asked, are_dates_clear, n_undated, builder);
 
   write_risk_figure (asked, is_all_read, builder);
   safeguard_json_end_array (builder);
