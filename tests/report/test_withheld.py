@@ -212,6 +212,24 @@ class StillPublishedTest(Report):
         self.assertEqual([self.total('spending', 'spent'), self.total('training', 'came'),
                           self.total('actions_by_source', 'late_at_the_end')], [16306681, 31, 4])
 
+    def test_an_unusual_cell_that_puts_no_figure_in_doubt(self):
+        self.replace('ledger.csv', '\n24/04/2025', '\n10/04/2015,Town Hall Rooms,Training,,0\n24/04/2025')
+        self.add('meetings.csv', 'M8,Executive,05/03/2026,Zoom\nM9,Executive,12/03/2026,Notes circulated')
+        self.add('training.csv', 'C5,Neglect,TBC,Confirmed,20,,,\nC6,Online harm,On demand,,,,140,')
+        self.add('figures.csv', 'F7,Average caseload,Council,KPI,Lower,17.5,18,18.2,17,16.9\n'
+                                'F8,Referral rate,Council,KPI,Lower,517.5,518,618.2,517,516.9\n'
+                                'F9,Percentage of visits on time,Council,KPI,Higher,80.5,81,82,83,84')
+        answer = self.answer(*YEAR)
+        self.assertEqual(answer['questions'], [])
+        self.assertEqual([self.total('meetings', 'held'), self.total('training', 'came')], [7, 31])
+        self.assertNotEqual(rows(answer, 'activity').get('Percentage of visits on time', {}).get('this_year'), 249)
+
+    def test_an_action_with_no_due_date_gives_no_all_clear(self):
+        self.write('actions.csv', 'Ref,Action,Owner,Raised,Due,Status\n'
+                                  'A1,Agree the budget,Council,15/05/2025,30/06/2027,Open\n'
+                                  'A2,Name a lead,Police,15/05/2025,,Open\n')
+        self.assertEqual(statuses(self.paper(), 'actions'), ['not-known'])
+
     def test_an_error_in_another_year(self):
         self.add('training.csv', 'C0,Neglect,05/11/2024,Held,25,24,2O,3')
         self.add('actions.csv', 'A0,Print leaflets,Executive,Police,01/05/2024,31/06/2024,01/07/2024,Done')

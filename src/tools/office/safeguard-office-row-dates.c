@@ -254,6 +254,14 @@ let_totals_answer (SafeguardYearQuestion *question, Years years)
   question->last_year = (guint)years.last;
 }
 
+/* A payment of nothing changes no figure, whatever its year. */
+static gboolean
+is_empty_payment (const SafeguardRowDates *dates, const SafeguardCellPlace *record)
+{
+  return dates->list == offsetof (SafeguardYearRecords, entries)
+         && ((const SafeguardYearEntry *)record)->pence == 0;
+}
+
 /* Such as a payment in 2052, for 2025. Work that takes time @may_be_old. */
 static void
 ask_about_strays (SafeguardOffice *self,
@@ -280,7 +288,7 @@ ask_about_strays (SafeguardOffice *self,
       const SafeguardYearColumn *column
           = is_stray ? safeguard_year_records_find_column (records, record, field) : NULL;
 
-      if (column == NULL)
+      if (column == NULL || is_empty_payment (dates, record))
         continue;
 
       guint n_before = questions->len;
@@ -310,7 +318,8 @@ ask_about_undated_courses (SafeguardOffice *self)
     {
       gboolean is_missed
           = course->day == 0 && safeguard_year_course_went_ahead (course)
-            && (course->came > 0 || course->is_said_held)
+            && (course->came > 0 || (course->is_said_held && course->is_said_past))
+            && !course->is_self_paced
             && !(course->title != NULL && safeguard_office_mentions ("self-paced", course->title));
       const SafeguardYearColumn *column
           = is_missed ? safeguard_year_records_find_column (self->records, &course->at, "day")
