@@ -101,7 +101,8 @@ test_every_fact (void)
   static const char request[] = "{\"safeguard-request\": 1, \"verb\": \"assess\", \"policy\": "
                                 "\"leeds\", \"model\": true, \"at\": \"2026-12-15T10:00\"}";
   static const char *const others[]
-      = {"", ", date: 2026-11-02", ", date: 2026-12-15, reporter: social-worker"};
+      = {"]", "], date: 2026-11-02", "], date: 2026-12-15, reporter: social-worker",
+         ", looked-after], date: 2026-12-15, reporter: social-worker"};
   g_autoptr (SafeguardCatalogue) catalogue = safeguard_catalogue_new (NULL, NULL);
   g_autoptr (SafeguardDoor) door = safeguard_door_new (catalogue);
   g_autoptr (GDate) day = g_date_new_dmy (15, G_DATE_DECEMBER, 2026);
@@ -115,7 +116,7 @@ test_every_fact (void)
 
       for (guint j = 0; fact->type == SAFEGUARD_FACT_FLAG && j < G_N_ELEMENTS (others); j++)
         {
-          char *text = g_strdup_printf ("{present: [%s]%s}", fact->id, others[j]);
+          char *text = g_strdup_printf ("{present: [%s%s}", fact->id, others[j]);
           g_autoptr (GBytes) bytes = g_bytes_new_take (text, strlen (text));
           const SafeguardBeside beside = {"input", NULL, bytes};
           g_autoptr (JsonNode) headline = answer (door, request, &beside, TRUE);
