@@ -403,6 +403,23 @@ test_in_kind_is_no_cash (void)
   g_assert_nonnull (strstr (dense, "{\"from\":\"health\",\"pence\":7000}"));
 }
 
+/* A record's entry can say who recorded it, so a handle accepts that field too. */
+static void
+test_recorded_by_is_ignored (void)
+{
+  g_autoptr (SafeguardPolicy) policy = NULL;
+  g_autoptr (SafeguardFund) fund = fund_with (
+      funding_of ("stockport", "2012-04-01", &policy),
+      "received 2012-04-30 - - | {\"from\": \"police\", \"pence\": 700, \"recorded-by\": \"u-1\"}");
+  g_autoptr (SafeguardEvent) misspelt = fund_event (
+      "received 2012-05-01 - - | {\"from\": \"police\", \"pence\": 50, \"recorded-bye\": \"u-1\"}");
+  g_autoptr (GError) error = NULL;
+
+  g_assert_false (safeguard_record_append (SAFEGUARD_RECORD (fund), misspelt, &error));
+  g_assert_error (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_UNKNOWN_KEY);
+  g_assert_cmpint (safeguard_fund_get_held (fund), ==, 700);
+}
+
 /* Cheshire West and Chester: 218,866 for 2019-20, held level until a day that can be read two ways.
  */
 static const struct
@@ -657,6 +674,7 @@ main (int argc, char **argv)
   g_test_add_func ("/funding/fund/carry-forward-conserves", test_carry_forward_conserves);
   g_test_add_func ("/funding/fund/a-correction-is-an-entry", test_a_correction_is_an_entry);
   g_test_add_func ("/funding/fund/in-kind-is-no-cash", test_in_kind_is_no_cash);
+  g_test_add_func ("/funding/fund/recorded-by-is-ignored", test_recorded_by_is_ignored);
   g_test_add_func ("/funding/fund/standstill", test_standstill);
   g_test_add_func ("/funding/fund/money-with-a-purpose", test_money_with_a_purpose);
   g_test_add_func ("/funding/fund/a-reserve", test_a_reserve);
