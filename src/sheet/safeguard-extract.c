@@ -243,19 +243,19 @@ read_row (Reading *reading, const char *text, gsize length, gsize at, guint *n_l
   *n_lines = 0;
   do
     {
-      gsize n = line_length (text + end, length - end);
+      const char *line = text + end;
+      gsize n = end == at ? first : line_length (line, length - end);
 
-      lines.n++;
-      lines.n_like_rows
-          += n_delimiters > 0
-             && count_delimiters (text + end, n, (char)reading->extract->delimiter) == n_delimiters;
-
-      if (!feed_line (reading, text + end, n))
+      if (!feed_line (reading, line, n))
         return 0;
       end += n;
       (*n_lines)++;
       if (rows->len > n_rows || (*n_lines == 1 && is_blank (text + at, first)))
         return end - at;
+      lines.n++;
+      lines.n_like_rows
+          += n_delimiters > 0
+             && count_delimiters (line, n, (char)reading->extract->delimiter) == n_delimiters;
     }
   while (end < length && !are_rows (reading, &lines)
          && may_go_on (text + end, line_length (text + end, length - end),
@@ -359,7 +359,7 @@ read_text (SafeguardExtract *self, GError **error)
       self->n_delimiters = MAX (row->n_fields, 1) - 1;
       row->line = self->line;
       row->n_lines = n_lines;
-      row->below = at + line_length (text + at, length - at);
+      row->below = at + (n_lines == 1 ? n : line_length (text + at, length - at));
     }
   csv_free (&reading.parser);
   point_to_fields (self);

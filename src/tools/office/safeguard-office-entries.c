@@ -38,7 +38,7 @@ are_entries_equal (gconstpointer a, gconstpointer b)
 GHashTable *
 safeguard_office_entries_new (void)
 {
-  return g_hash_table_new_full (hash_entry, are_entries_equal, g_free, NULL);
+  return g_hash_table_new (hash_entry, are_entries_equal);
 }
 
 gconstpointer *
@@ -48,7 +48,7 @@ safeguard_office_find_entry (SafeguardOffice *self, const gconstpointer *parts, 
 
   if (entry == NULL)
     {
-      entry = g_malloc (sizeof *entry + n_parts * sizeof *parts);
+      entry = safeguard_arena_reserve (&self->arena, sizeof *entry + n_parts * sizeof *parts);
       *entry = (Entry){NULL, memcpy (entry + 1, parts, n_parts * sizeof *parts), n_parts};
       g_hash_table_add (self->entries, entry);
     }

@@ -125,10 +125,7 @@ remove_rows (SafeguardOfficeSheet *sheet,
 
   SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, sheet->rows)
     if (is_removed (sheet, row))
-      {
-        n_removed += row->n_removed_above + 1;
-        g_free (row->cells);
-      }
+      n_removed += row->n_removed_above + 1;
     else
       {
         row->n_removed_above += n_removed;
@@ -138,9 +135,7 @@ remove_rows (SafeguardOfficeSheet *sheet,
   if (n_kept == sheet->rows->len)
     return FALSE;
   /* The headings of an untouched sheet would suggest that there were no incidents or disputes. */
-  if (n_kept == 1)
-    g_free (g_array_index (sheet->rows, SafeguardOfficeRow, --n_kept).cells);
-  g_array_set_size (sheet->rows, n_kept);
+  g_array_set_size (sheet->rows, n_kept == 1 ? 0 : n_kept);
 
   return TRUE;
 }

@@ -37,11 +37,10 @@ set_cell (const Work *self, SafeguardOfficeRow *row, guint column, const char *t
 {
   if (column >= row->n_cells)
     {
-      const char **cells = g_new (const char *, self->width);
+      const char **cells = safeguard_office_new_cells (self->office, self->width);
 
       for (guint i = 0; i < self->width; i++)
         cells[i] = safeguard_office_cell (row, i);
-      g_ptr_array_add (self->office->widened, cells);
       row->cells = cells;
       row->n_cells = self->width;
     }
@@ -189,7 +188,6 @@ safeguard_office_leave_out_struck_rows (SafeguardOffice *self, SafeguardOfficeSh
         {
           g_array_append_val (struck, row->number);
           g_array_append_val (sheet->struck_rows, *row);
-          g_ptr_array_add (self->widened, row->cells);
           n_removed++;
           continue;
         }

@@ -340,8 +340,6 @@ safeguard_office_remove_empty_rows (SafeguardOfficeSheet *sheet)
         n--;
       if (n > 0)
         *get_row (sheet, n_kept++) = *row;
-      else
-        g_free (row->cells);
     }
   g_array_set_size (sheet->rows, n_kept);
 }

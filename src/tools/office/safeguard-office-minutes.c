@@ -54,7 +54,7 @@ may_list_actions (SafeguardOffice *self, const SafeguardSheet *table, gboolean *
 static void
 prepend_heading (SafeguardOffice *self, SafeguardOfficeSheet *sheet, const char *heading)
 {
-  SafeguardOfficeRow row = {0, 1, g_new (const char *, 1), ""};
+  SafeguardOfficeRow row = {0, 1, safeguard_office_new_cells (self, 1), ""};
 
   row.cells[0] = safeguard_office_print (self, "%s", heading);
   g_array_prepend_val (sheet->rows, row);

@@ -148,14 +148,13 @@ safeguard_office_complete_row (const SafeguardOfficeLine *line,
   SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
     n_cells = MAX (n_cells, column->index + 1);
 
-  const char **cells = g_new (const char *, n_cells);
+  const char **cells = safeguard_office_new_cells (line->office, n_cells);
 
   for (guint i = 0; i < n_cells; i++)
     cells[i] = safeguard_office_cell (row, i);
   SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, line->table->columns)
     if (field != NULL ? safeguard_office_column_is (column, field) : is_gap (line, other, column))
       cells[column->index] = copy_cell (other, column->field);
-  g_ptr_array_add (line->office->widened, cells);
   row->cells = cells;
   row->n_cells = n_cells;
 }

@@ -129,7 +129,7 @@ add_session (const Session *own, const SafeguardYearCourse *values, Session **la
 {
   SafeguardOffice *self = own->line.office;
   const int none = SAFEGUARD_NOT_COUNTED;
-  Session *session = g_memdup2 (own, sizeof *own);
+  Session *session = safeguard_arena_reserve (&self->arena, sizeof *session);
   SafeguardYearCourse course = {
       .at = values->at,
       .title = values->title,
@@ -146,10 +146,10 @@ add_session (const Session *own, const SafeguardYearCourse *values, Session **la
       .changed = none,
   };
 
+  *session = *own;
   session->position = self->records->courses->len;
   session->previous = *latest;
   g_array_append_val (self->records->courses, course);
-  g_ptr_array_add (self->widened, session);
 
   return *latest = session;
 }

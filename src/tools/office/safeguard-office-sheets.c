@@ -20,8 +20,6 @@
 void
 safeguard_office_sheet_free (SafeguardOfficeSheet *sheet)
 {
-  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, sheet->rows)
-    g_free (row->cells);
   g_array_unref (sheet->rows);
   g_array_unref (sheet->struck_rows);
   g_ptr_array_unref (sheet->notes);
@@ -188,7 +186,7 @@ add_sheet (SafeguardOffice *self,
       if (self->n_cells > SAFEGUARD_OFFICE_MAX_CELLS)
         safeguard_office_refuse (self, at.file, "cells", SAFEGUARD_OFFICE_MAX_CELLS);
 
-      SafeguardOfficeRow row = {at.row, 0, g_new (const char *, n_held), ""};
+      SafeguardOfficeRow row = {at.row, 0, safeguard_office_new_cells (self, n_held), ""};
       guint indent = measure_indent (extract, from);
 
       if (indent > 1)
@@ -202,8 +200,6 @@ add_sheet (SafeguardOffice *self,
         }
       if (row.n_cells > 0)
         g_array_append_val (sheet->rows, row);
-      else
-        g_free (row.cells);
     }
   safeguard_office_unify_ticks (self, sheet);
 
@@ -518,9 +514,21 @@ count_year (guint *years, guint year, guint month, guint n_cells)
     years[year - 2000] += n_cells;
 }
 
-/* Counts a date cell's year. @texts counts the cells with each text that may have a typed date. */
+/* A text that may have a typed date, and how many cells have it. */
+typedef struct
+{
+  const char *text;
+  guint n_cells;
+} Tally;
+
+/* Counts a date cell's year, or any other cell in @tallies. @places gives the position of each
+ * text's tally, from 1. */
 static void
-survey_cell (const SafeguardOfficeSheet *sheet, const char *text, GHashTable *texts, guint *years)
+survey_cell (const SafeguardOfficeSheet *sheet,
+             const char *text,
+             GHashTable *places,
+             GArray *tallies,
+             guint *years)
 {
   SafeguardDayNumber held = safeguard_office_get_held_day (sheet->held, text);
 
@@ -533,11 +541,14 @@ survey_cell (const SafeguardOfficeSheet *sheet, const char *text, GHashTable *te
     }
   else if (strpbrk (text, "0123456789") != NULL)
     {
-      guint *n_cells = g_hash_table_lookup (texts, text);
+      guint place = GPOINTER_TO_UINT (g_hash_table_lookup (places, text));
 
-      if (n_cells == NULL)
-        g_hash_table_insert (texts, (gpointer)text, n_cells = g_new0 (guint, 1));
-      ++*n_cells;
+      if (place == 0)
+        {
+          place = g_array_append_vals (tallies, &(Tally){text}, 1)->len;
+          g_hash_table_insert (places, (gpointer)text, GUINT_TO_POINTER (place));
+        }
+      g_array_index (tallies, Tally, place - 1).n_cells++;
     }
 }
 
@@ -570,9 +581,8 @@ safeguard_office_survey_days (SafeguardOffice *self)
   for (guint i = 0; i < self->sheets->len; i++)
     {
       SafeguardOfficeSheet *sheet = self->sheets->pdata[i];
-      g_autoptr (GHashTable) texts = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, g_free);
-      GHashTableIter each;
-      gpointer text, n_cells;
+      g_autoptr (GHashTable) places = g_hash_table_new (g_str_hash, g_str_equal);
+      g_autoptr (GArray) tallies = g_array_new (FALSE, FALSE, sizeof (Tally));
       guint proofs[3] = {0};
       guint named = MAX (safeguard_office_find_year (sheet->stem),
                          safeguard_office_find_year (sheet->sheet != NULL ? sheet->sheet : ""));
@@ -580,13 +590,12 @@ safeguard_office_survey_days (SafeguardOffice *self)
       SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, sheet->rows)
         for (guint k = 0; k < row->n_cells; k++)
           {
-            survey_cell (sheet, row->cells[k], texts, years);
+            survey_cell (sheet, row->cells[k], places, tallies, years);
             if (named == 0 && row->number <= 3)
               named = safeguard_office_find_year (row->cells[k]);
           }
-      g_hash_table_iter_init (&each, texts);
-      while (g_hash_table_iter_next (&each, &text, &n_cells))
-        survey_text (text, *(guint *)n_cells, proofs, years);
+      SAFEGUARD_ARRAY_FOREACH (Tally, tally, tallies)
+        survey_text (tally->text, tally->n_cells, proofs, years);
       if (named >= 2000)
         years[named - 2000]++;
       sheet->month_first = proofs[2] > proofs[1];

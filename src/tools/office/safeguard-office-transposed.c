@@ -58,7 +58,7 @@ has_headings (SafeguardOffice *self, const SafeguardOfficeSheet *sheet, guint co
 
 /* @side is the column of the headings, and @first the row after any titles. */
 static void
-transpose (SafeguardOfficeSheet *sheet, guint side, guint first)
+transpose (SafeguardOffice *self, SafeguardOfficeSheet *sheet, guint side, guint first)
 {
   guint n_headings = sheet->rows->len - first, n_columns = 0;
   g_autoptr (GArray) rows = g_array_new (FALSE, FALSE, sizeof (SafeguardOfficeRow));
@@ -67,8 +67,9 @@ transpose (SafeguardOfficeSheet *sheet, guint side, guint first)
     n_columns = MAX (n_columns, g_array_index (sheet->rows, SafeguardOfficeRow, i).n_cells);
   for (guint column = side; column < n_columns; column++)
     {
-      SafeguardOfficeRow row = {
-          .number = column + 1, .n_cells = n_headings, .cells = g_new (const char *, n_headings)};
+      SafeguardOfficeRow row = {.number = column + 1,
+                                .n_cells = n_headings,
+                                .cells = safeguard_office_new_cells (self, n_headings)};
 
       for (guint i = 0; i < n_headings; i++)
         row.cells[i] = safeguard_office_cell (
@@ -77,11 +78,7 @@ transpose (SafeguardOfficeSheet *sheet, guint side, guint first)
         row.cells[0] = "Ref";
       if (count_cells (&row) > 0)
         g_array_append_val (rows, row);
-      else
-        g_free (row.cells);
     }
-  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, sheet->rows)
-    g_free (row->cells);
   g_array_unref (sheet->rows);
   sheet->rows = g_steal_pointer (&rows);
 }
@@ -96,7 +93,7 @@ safeguard_office_transpose_tracker (SafeguardOffice *self, SafeguardOfficeSheet 
 
         while (count_cells (&g_array_index (sheet->rows, SafeguardOfficeRow, first)) < 2)
           first++;
-        transpose (sheet, side, first);
+        transpose (self, sheet, side, first);
         safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_READ_AS,
                                  (SafeguardCellPlace){sheet->file, sheet->sheet},
                                  "this tracker is read as one case per column. In its locations, "
