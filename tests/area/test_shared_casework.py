@@ -77,6 +77,11 @@ class SharedCaseworkTest(unittest.TestCase):
         self.check(('rutland', {}), ('rutland', {'now': '2027-10-01T18:00'}),
                    ('stockport', {'now': '2020-01-06T18:00'}))
 
+    def test_national_overlays(self):
+        """The law changes on 31 January 2027, and again on 1 April. Only the second change adds a casework rule."""
+        april = {'now': '2027-04-05T18:00'}
+        self.check(('rutland', {}), ('rutland', {'now': '2027-02-15T18:00'}), ('rutland', april), ('salford', april))
+
     def test_overlay(self):
         with tempfile.TemporaryDirectory() as folder:
             path = pathlib.Path(folder, 'ours.yaml')
