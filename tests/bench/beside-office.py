@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The year of an office beside the same reckoned by hand with pandas, as a ratio.
 
-beside-office.py SAFEGUARD OFFICE: the records of the folder OFFICE are written again under new references, so many
-times that there are about 1,000, 10,000 and 100,000 rows. Both say which actions are late, which risks are above
+beside-office.py SAFEGUARD OFFICE [COPIES...]: the records of the folder OFFICE are written again under new references,
+by default to make about 1,000, 10,000 and 100,000 rows. Both say which actions are late, which risks are above
 their limit, who came and which figures are missing, and have to agree; pandas is told what each column means.
 The yearly report of the same files stands beside the year's first screen.
 What is compared is time on the processor, the least of three runs."""
@@ -83,8 +83,8 @@ def measure(command):
                 return output.read(), min(runs)[0], runs[0][1]
 
 
-def main(command, office):
-    for times in (30, 300, 3000):
+def main(command, office, *copies):
+    for times in map(int, copies or (30, 300, 3000)):
         with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryDirectory() as apart:
             page = os.path.join(apart, 'report.html')
             rows = write_copy(pathlib.Path(office), pathlib.Path(folder), times)

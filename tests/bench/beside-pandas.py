@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The published measures of a census beside the same reckoned by hand with lxml and pandas, as a ratio.
 
-beside-pandas.py SAFEGUARD CENSUS: the children of CENSUS are written again under new ids until there are 10,000,
-100,000 and, with SAFEGUARD_CHILDREN=1000000, a million. Both read the file and count; their figures have to agree.
+beside-pandas.py SAFEGUARD CENSUS [COUNT...]: the children of CENSUS are written again under new ids until there are
+COUNT, which is 10,000 and then 100,000 by default. Both read the file and count; their figures have to agree.
 What is compared is time on the processor, and the most memory that each took."""
 import json
 import os
@@ -127,11 +127,11 @@ def measured(command):
 
 
 def main():
-    safeguard, census = sys.argv[1:]
+    safeguard, census, *sizes = sys.argv[1:]
     example = pathlib.Path(census).read_text(encoding='utf-8')
     with tempfile.TemporaryDirectory() as folder:
         path = pathlib.Path(folder, 'census.xml')
-        for n in (10_000, 100_000, *map(int, filter(None, [os.environ.get('SAFEGUARD_CHILDREN')]))):
+        for n in map(int, sizes or (10_000, 100_000)):
             write_census(example, n, path)
             ours, our_time, our_memory = measured([safeguard, 'caseload', path, '--json'])
             theirs, their_time, their_memory = measured([sys.executable, __file__, '--by-hand', path])
@@ -140,7 +140,7 @@ def main():
                 if figures[measure] != figure:
                     raise SystemExit(f'{measure}: {figures[measure]} here, {figure} by hand')
             print(f'{n:9,} children  {our_time:7.2f} s {our_memory:6.0f} MB   by hand {their_time:7.2f} s '
-                  f'{their_memory:6.0f} MB   {their_time / our_time:5.1f} times ours')
+                  f'{their_memory:6.0f} MB   {our_time / their_time:5.2f} times pandas')
             book = pathlib.Path(folder, f'{n}.xlsx')
             _answer, time, memory = measured([safeguard, 'caseload', path, '--json', '--output', book])
             print(f'{"with the workbook":>18}  {time:7.2f} s {memory:6.0f} MB   {time / our_time:5.1f} times without')

@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Times invented three-year concerns against parsing the same text with Python's json, at two sizes."""
+"""long-case.py [ENTRIES...]: times invented three-year concerns against parsing the same text with Python's json."""
 import itertools
 import json
 import random
+import sys
 import time
 from collections.abc import Callable
 
@@ -28,7 +29,7 @@ def best(job: Callable[[str], object], cases: list[str]) -> float:
     return min(times) / len(cases)
 
 
-for entries in 150, 1500:
+for entries in map(int, sys.argv[1:] or (150, 1500)):
     saved = [make_long_case(area, entries, random.Random(seed)) for seed in range(N_CASES)]
     parse = best(json.loads, saved)
     headline = best(lambda text: area.load(text).evaluate().summary.headline, saved)
