@@ -144,6 +144,7 @@ assess_fund (const Question *self)
 
 /* --- the cases */
 
+static const char *const neglect[] = {"neglect", NULL};
 static const char *const signs[] = {"neglect", "domestic-abuse", NULL};
 static const char *const death[]
     = {"child-died", "abuse-or-neglect-known-or-suspected", "in-area", NULL};
@@ -151,6 +152,7 @@ static const char *const death[]
 static const Case cases[] = {
     {"level", "concern", assess_facts, signs},
     {"facts", "concern", assess_facts, signs},
+    {"readme", "concern", .facts = neglect},
     {"concern", "concern", assess_concern, signs,
      .entries = {{"referral-received", "2026-12-14"}, {"strategy-discussion", "2026-12-15"}}},
     {"incident", "incident", assess_incident, death,

@@ -77,9 +77,10 @@ def count_headline(folder: Path, dice: random.Random, node_package: Path) -> Non
 
 
 def count_headline_in_c(folder: Path, program: Path) -> None:
+    """The README's concern about neglect, with the calls that the C tutorial uses."""
     with tempfile.NamedTemporaryFile('r') as profile:
         n_calls = subprocess.check_output(['valgrind', '--quiet', '--tool=callgrind', '--toggle-collect=run_counted',
-                                           f'--callgrind-out-file={profile.name}', program, 'count', 'record:facts'],
+                                           f'--callgrind-out-file={profile.name}', program, 'count', 'record:readme'],
                                           cwd=folder)
         show("A concern's headline in C", read_total(Path(profile.name)) / int(n_calls), '')
 
