@@ -52,6 +52,15 @@ class RetriesTest(unittest.TestCase):
             self.assertEqual(self.find_code(record, **by_itself(EVENTS[1] | change)),
                              'duplicate-id' if change else 'duplicate-event', change)
 
+    def test_a_job_that_was_stored_as_its_role(self):
+        for field in 'reporter', 'record-keeper':
+            event = {'id': 'f-1', 'type': 'facts', field: 'housing officer'}
+            for stored, code in (('professional', 'duplicate-event'), ('housing officer', 'duplicate-event'),
+                                 ('teacher', 'duplicate-id')):
+                record = create([event | {field: stored}])
+                self.assertEqual(self.find_code(record, events=[event]), code, stored)
+                self.assertEqual(self.find_code(record, **by_itself(event)), code, stored)
+
     def test_the_new_part_is_added(self):
         for count in range(1, len(EVENTS)):
             record = create(EVENTS[:count])
