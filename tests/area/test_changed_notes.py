@@ -358,8 +358,27 @@ class WrongPupil(unittest.TestCase):
 
     def test_a_note_that_was_entered_in_error_is_checked_only_for_danger(self):
         for reason, expected in (('Entered in error', {'n1'}), ('A mistake', {'n1'}), ('Typing mistake', {'n1', 'n2'}),
+                                 ('Added by mistake', {'n1'}), ('Mistake', {'n1', 'n2'}), ('Error', {'n1', 'n2'}),
                                  ('A mistake, will retype', {'n1', 'n2'})):
             self.assertEqual(set(self.checks(self.after_ordinary_note(KNIFE, ABUSE, reason=reason))), expected, reason)
+
+    def test_a_copy_with_no_check_leaves_the_first_check(self):
+        for reason, expected in ('Entered in error', 'n1'), ('Wrong pupil', 'n1'), ('Will retype', 'n2'):
+            record = self.after_ordinary_note(ABUSE)
+            record.retract(record.add('note', id='n2', text=ABUSE), reason)
+            self.assertEqual(set(self.checks(record)), {expected}, reason)
+
+    def test_only_a_later_closure_ends_the_check(self):
+        for text in ABUSE, KNIFE:
+            record = create('concern')
+            record.add('facts', at='2027-01-25', record_keeper='social-worker', age=9)
+            record.add('referral-received', at='2027-01-25')
+            record.add('no-further-action', at='2027-01-25')
+            record.retract(record.add('note', id='n1', text=text), 'Will retype')
+            record.add('child-seen')
+            self.assertEqual((set(self.checks(record)), record.evaluate().status), ({'n1'}, 'open'), text)
+            record.add('no-further-action')
+            self.assertEqual((set(self.checks(record)), record.evaluate().status), (set(), 'closed'), text)
 
     def test_each_withdrawn_note_has_its_own_check(self):
         for reason, expected in ('Will retype', {'n1', 'n2', 'n3'}), ('Wrong pupil', {'n1', 'n2'}):

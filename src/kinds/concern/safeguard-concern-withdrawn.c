@@ -20,9 +20,10 @@ static const char wrong_child[]
     = "^\\W*((this|it|note|was|entered|added|put|typed|recorded|on|to|for|against|the)\\s+)*"
       "wrong\\s+(pupil|child|student)(\\W+s\\s+(record|file))?\\W*$";
 
-/* The same for a note that should never have been made. "Typing mistake" means something else. */
+/* The same for a note that should never have been made. A bare "Mistake" may mean a typo. */
 static const char in_error[]
-    = "^\\W*((this|it|note|was|entered|added|recorded|a|an|in|by)\\s+)*(mistake|error)\\W*$";
+    = "^\\W*(((this|it|note|was|entered|added|recorded)\\s+)*(in\\s+error|by\\s+mistake)"
+      "|a\\s+mistake)\\W*$";
 
 /* Whether @entry only described the child on the day that @note was typed, or only followed it up.
  */
@@ -214,7 +215,7 @@ typedef struct
   SafeguardPlan *plan;
   const SafeguardConcernFile *file;
   GPtrArray *notes;  /* the SafeguardRetraction of each withdrawn note */
-  GHashTable *texts; /* from a withdrawn text to the last of those that has it */
+  GHashTable *texts; /* the set of their texts */
   GArray *entries;   /* of Entry */
 } Search;
 
@@ -265,7 +266,7 @@ list_entries (const SafeguardConcernFile *file)
   return entries;
 }
 
-/* Whether the record still has the same words, or they were withdrawn again later. */
+/* Whether the record still has the same words. */
 static gboolean
 has_copy (const Search *search, const SafeguardRetraction *note)
 {
@@ -277,7 +278,7 @@ has_copy (const Search *search, const SafeguardRetraction *note)
         return TRUE;
     }
 
-  return g_hash_table_lookup (search->texts, get_text (note->event)) != note;
+  return FALSE;
 }
 
 /* A hint names no fact, so any note that is as serious repeats it. */
@@ -341,6 +342,18 @@ is_answered (const Search *search, SafeguardEvent *note, const char *fact)
   return FALSE;
 }
 
+/* Whether the case was closed by somebody who could read @note. */
+static gboolean
+was_closed_after (const Search *search, SafeguardEvent *note)
+{
+  SafeguardHistory *history = search->plan->result->context.history;
+  const SafeguardCaseEntry *closure = search->file->casework->closure;
+
+  return search->plan->status == SAFEGUARD_RECORD_STATUS_CLOSED && closure != NULL
+         && closure->event != NULL
+         && find_position (history, closure->event) > find_position (history, note);
+}
+
 static gboolean
 leaves_danger (const Search *search, const SafeguardRetraction *note, const SafeguardNotes *read)
 {
@@ -348,7 +361,7 @@ leaves_danger (const Search *search, const SafeguardRetraction *note, const Safe
   const char *fact = safeguard_hint_get_fact (SAFEGUARD_LEADS_TO_DANGER);
 
   if (safeguard_stored_note_find_highest (read) != SAFEGUARD_LEADS_TO_DANGER
-      || (plan->status == SAFEGUARD_RECORD_STATUS_CLOSED
+      || (was_closed_after (search, note->event)
           && safeguard_history_get_versions (plan->result->context.history)->len
                  > note->n_versions))
     return FALSE;
@@ -357,26 +370,6 @@ leaves_danger (const Search *search, const SafeguardRetraction *note, const Safe
   return was_on_wrong_child (plan->result, note->event)
          || (!plan->answer.danger && !is_repeated (search, note->event, fact)
              && !is_answered (search, note->event, fact));
-}
-
-/* Whether the case was closed by somebody who could read @note. */
-static gboolean
-was_closed_after (const Search *search, SafeguardEvent *note)
-{
-  guint position = find_position (search->plan->result->context.history, note);
-
-  if (search->plan->status != SAFEGUARD_RECORD_STATUS_CLOSED)
-    return FALSE;
-  for (guint i = 0; i < search->entries->len; i++)
-    {
-      const Entry *entry = &g_array_index (search->entries, Entry, i);
-
-      if (entry->position > position && safeguard_note_review_get_note (entry->event) == NULL
-          && !safeguard_event_is_of_type (entry->event, SAFEGUARD_EVENT_FACTS))
-        return TRUE;
-    }
-
-  return FALSE;
 }
 
 static gboolean
@@ -408,6 +401,31 @@ leaves_harm (const Search *search, SafeguardEvent *note, const SafeguardNotes *r
   for (guint i = 0; i < facts->len; i++)
     if (!is_repeated (search, note, facts->pdata[i]))
       return TRUE;
+
+  return FALSE;
+}
+
+/* Whether the words of the note at @index were withdrawn again later, and that copy gets a check.
+ * A check for danger covers harm too. */
+static gboolean
+has_checked_copy (const Search *search, guint index, gboolean is_danger)
+{
+  const SafeguardRetraction *note = search->notes->pdata[index];
+
+  for (guint i = search->notes->len - 1; i > index; i--)
+    {
+      const SafeguardRetraction *copy = search->notes->pdata[i];
+
+      if (!g_str_equal (get_text (copy->event), get_text (note->event)))
+        continue;
+
+      g_autoptr (SafeguardNotes) read = read_note (search->file, copy->event);
+
+      if (read != NULL
+          && (leaves_danger (search, copy, read)
+              || (!is_danger && leaves_harm (search, copy->event, read))))
+        return TRUE;
+    }
 
   return FALSE;
 }
@@ -485,7 +503,8 @@ check_note (const Search *search, guint index, const SafeguardItemParts *check)
 
   if (read == NULL || has_copy (search, note)
       || !(check == &danger_check ? leaves_danger (search, note, read)
-                                  : leaves_harm (search, note->event, read)))
+                                  : leaves_harm (search, note->event, read))
+      || has_checked_copy (search, index, check == &danger_check))
     return FALSE;
 
   g_autofree char *day
@@ -524,7 +543,7 @@ safeguard_concern_check_withdrawn_notes (SafeguardPlan *plan)
     if (safeguard_event_is_note (one->event))
       {
         g_ptr_array_add (notes, (gpointer)one);
-        g_hash_table_insert (texts, (gpointer)get_text (one->event), (gpointer)one);
+        g_hash_table_add (texts, (gpointer)get_text (one->event));
       }
   /* Danger goes first. */
   for (guint i = 0; i < notes->len; i++)
