@@ -170,6 +170,21 @@ class WithheldTest(Report):
         self.confirm()
         self.assertEqual(self.total('training', 'came'), 10)
 
+    def test_a_course_that_was_held_is_not_self_paced(self):
+        self.add('training.csv', 'C7,Neglect e-learning,,Completed,,,90,')
+        self.assertEqual(self.total('training', 'came'), 31)
+        self.add('training.csv', 'C8,Neglect,,Held (recording on demand),20,20,18,2')
+        self.assertIsNone(self.total('training', 'came'))
+        self.confirm()
+        self.assertEqual(self.total('training', 'came'), 31)
+
+    def test_a_venue_counts_only_as_the_whole_status(self):
+        for status, held in ('Zoom', 6), ('Held on Zoom', 6), ('Zoom link failed', None), ('Teams link failed', None):
+            self.setUp()
+            self.add('meetings.csv', f'M8,Executive,05/03/2026,{status}')
+            self.assertEqual(self.total('meetings', 'held'), held, status)
+            self.assertEqual(len(self.answer(*YEAR)['questions']), held is None, status)
+
     def test_a_status_that_is_not_understood(self):
         for table, column in ('training', 'places'), ('meetings', 'held'):
             with self.subTest(table=table):
@@ -222,7 +237,43 @@ class StillPublishedTest(Report):
         answer = self.answer(*YEAR)
         self.assertEqual(answer['questions'], [])
         self.assertEqual([self.total('meetings', 'held'), self.total('training', 'came')], [7, 31])
-        self.assertNotEqual(rows(answer, 'activity').get('Percentage of visits on time', {}).get('this_year'), 249)
+
+    def add_indicator(self, title, kind, figures):
+        self.write('figures.csv', 'Ref,Indicator,Agency,Kind,2025-26 Q1,2025-26 Q2,2025-26 Q3,2025-26 Q4\n'
+                                  f'F1,Referrals,Council,Number,40,42,39,37\nF2,"{title}",Council,{kind},{figures}\n')
+
+    def test_averages_and_rates_are_not_added_up(self):
+        for title, kind, figures, expected in (
+                ('Average caseload', 'KPI', '17.5,18,18.2,16.9', 16.9),
+                ('Average caseload', 'Index', '17.5,18,18.2,16.9', 16.9),
+                ('Average caseload', 'Number', '17,18,18,16', 16),
+                ('Referral rate', 'KPI', '517.5,518,618.2,516.9', 516.9),
+                ('Referrals per 10,000 children', '', '517,518,618,516', 516),
+                ('Training hours', 'KPI', '10.5,20,30,40', 100.5),
+                ('Pupils with above average absence', 'Number', '10,20,30,40', 100)):
+            self.add_indicator(title, kind, figures)
+            answer = self.answer(*YEAR)
+            self.assertEqual((answer['questions'], rows(answer, 'activity')[title]['this_year']), ([], expected), title)
+
+    def test_a_title_shows_a_percentage_of_any_size(self):
+        title = 'Percentage of budget spent'
+        self.add_indicator('Visits on time (%)', 'KPI', '80,81,82,83')
+        self.assertEqual(rows(self.answer(*YEAR), 'activity_by_quarter')['Visits on time']['q1'], 80)
+        for kind, first in ('KPI', 101.5), ('Index', 101.5), ('KPI', 101):
+            self.add_indicator(title, kind, f'{first},102,103,104')
+            answer = self.answer(*YEAR)
+            self.assertEqual((answer['questions'], list(rows(answer, 'activity'))), ([], ['Referrals']))
+            self.assertEqual(rows(answer, 'activity_by_quarter')[title]['q1'], first)
+
+    def test_per_quarter_settles_no_kind(self):
+        title = 'Visits on time per quarter'
+        for kind, totals in ('KPI', [None, 326.5, 83]), ('Index', [None, 83, 83]):
+            self.setUp()
+            self.add_indicator(title, kind, '80.5,81,82,83')
+            (question,) = self.answer(*YEAR)['questions']
+            for line, total in zip(question['lines'], totals, strict=True):
+                self.write('safeguard-year.txt', line)
+                self.assertEqual(rows(self.answer(*YEAR), 'activity').get(title, {}).get('this_year'), total, line)
 
     def test_an_action_with_no_due_date_gives_no_all_clear(self):
         self.write('actions.csv', 'Ref,Action,Owner,Raised,Due,Status\n'

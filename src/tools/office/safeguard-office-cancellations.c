@@ -105,7 +105,8 @@ is_understood (const SafeguardOfficeColumn *column, const char *status)
   return safeguard_office_says ("outcome-heading", column->heading)
          || safeguard_office_says ("yes", status) || safeguard_office_begins ("yes", status)
          || safeguard_office_mentions ("done", status)
-         || safeguard_office_mentions ("went-ahead", status);
+         || safeguard_office_mentions ("went-ahead", status)
+         || safeguard_office_says ("venue", status);
 }
 
 static gboolean

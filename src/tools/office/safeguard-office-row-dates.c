@@ -319,7 +319,7 @@ ask_about_undated_courses (SafeguardOffice *self)
       gboolean is_missed
           = course->day == 0 && safeguard_year_course_went_ahead (course)
             && (course->came > 0 || (course->is_said_held && course->is_said_past))
-            && !course->is_self_paced
+            && (course->is_said_past || !course->is_self_paced)
             && !(course->title != NULL && safeguard_office_mentions ("self-paced", course->title));
       const SafeguardYearColumn *column
           = is_missed ? safeguard_year_records_find_column (self->records, &course->at, "day")
