@@ -102,7 +102,8 @@ test_every_fact (void)
                                 "\"leeds\", \"model\": true, \"at\": \"2026-12-15T10:00\"}";
   static const char *const others[]
       = {"]", "], date: 2026-11-02", "], date: 2026-12-15, reporter: social-worker",
-         ", looked-after], date: 2026-12-15, reporter: social-worker"};
+         ", looked-after], date: 2026-12-15, reporter: social-worker",
+         "], facts: {age: 19}, reporter: social-worker"};
   g_autoptr (SafeguardCatalogue) catalogue = safeguard_catalogue_new (NULL, NULL);
   g_autoptr (SafeguardDoor) door = safeguard_door_new (catalogue);
   g_autoptr (GDate) day = g_date_new_dmy (15, G_DATE_DECEMBER, 2026);

@@ -48,24 +48,6 @@ safeguard_concern_facts_start_work (SafeguardConcern *concern)
   return safeguard_patterns_may_match (concern->thresholds, facts);
 }
 
-gboolean
-safeguard_concern_has_lasting_status (SafeguardConcern *concern)
-{
-  const SafeguardFacts *facts = SAFEGUARD_CASE (concern)->facts;
-  const SafeguardNode *lists = safeguard_node_get (
-      safeguard_thresholds_peek_casework (concern->thresholds)->defaults, "no-danger-or-harm");
-
-  SAFEGUARD_NODE_FOREACH (status, safeguard_node_get (lists, "lasting-statuses"))
-    {
-      int fact = safeguard_vocabulary_find (safeguard_facts_get_vocabulary (facts), status->text);
-
-      if (safeguard_concern_get_truth (facts, fact) == SAFEGUARD_TRUTH_PRESENT)
-        return TRUE;
-    }
-
-  return FALSE;
-}
-
 /* In a record, a hospital visit or a closure could end other steps too. So the record gets only the
  * visit that treats an overdose, and any event whose text it needs to warn about. */
 static gboolean
