@@ -59,9 +59,14 @@ find_waiting_since (const SafeguardPlan *plan, const SafeguardItemParts *item)
   if (item->started_by == NULL)
     return item->action == SAFEGUARD_ACTION_REFER_NOW ? plan->last_report : 0;
 
-  SafeguardEvent *start = safeguard_history_find (context->history, item->started_by);
+  /* This is asked only a few times, so an index of the ids would cost more than it saves. */
+  const GPtrArray *events = safeguard_history_get_events (context->history);
 
-  return start != NULL ? safeguard_event_peek_moment (start)->day : 0;
+  for (guint i = events->len; i-- > 0;)
+    if (g_str_equal (safeguard_event_get_id (events->pdata[i]), item->started_by))
+      return safeguard_event_peek_moment (events->pdata[i])->day;
+
+  return 0;
 }
 
 /* An old task keeps its urgency, but must not read as news. */

@@ -81,8 +81,15 @@ is_small_edit (const char *one, const char *other)
   if (one == NULL || other == NULL)
     return FALSE;
 
-  g_auto (GStrv) old = list_words (one);
-  g_auto (GStrv) new = list_words (other);
+  gsize n_same = 0;
+
+  /* The words before the first difference need no comparing. */
+  for (gsize i = 0; one[i] != '\0' && one[i] == other[i]; i++)
+    if (one[i] == ' ')
+      n_same = i;
+
+  g_auto (GStrv) old = list_words (one + n_same);
+  g_auto (GStrv) new = list_words (other + n_same);
 
   for (char **a = old, **b = new; *a != NULL || *b != NULL;)
     if (*a != NULL && *b != NULL && (g_str_equal (*a, *b) || is_typo (*a, *b)))
