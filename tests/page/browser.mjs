@@ -16,6 +16,9 @@ const {chromium} = packages('playwright-core');
 export const AXE = packages.resolve('axe-core/axe.min.js');
 // Debian's modules, such as openpyxl, belong to this Python. Another one may be first on the path.
 export const PYTHON = process.env.PYTHON ?? '/usr/bin/python3';
+const READ_WORD = `
+import re, sys, zipfile
+sys.stdout.buffer.write(re.sub('<[^>]*>', '', zipfile.ZipFile(sys.argv[1]).read('word/document.xml').decode()).encode())`;
 export const NOW = new Date('2026-12-24T05:40:00Z');
 
 /** The page with the module inside, if it is to be tested; else one is built that the command answers. */
@@ -81,6 +84,12 @@ export async function leaveAndReturn(page) {
 export async function saved(page, button) {
   const [download] = await Promise.all([page.waitForEvent('download'), button.click()]);
   return {name: download.suggestedFilename(), text: await readFile(await download.path(), 'utf8')};
+}
+
+/** Returns the text of the Word document that a button saves. */
+export async function wordText(page, name) {
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, name)]);
+  return execFileSync(PYTHON, ['-c', READ_WORD, await download.path()], {encoding: 'utf8'});
 }
 
 /** The page in a browser that notes every request. To measure speed, set `optimise`. */

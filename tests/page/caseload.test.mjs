@@ -81,6 +81,16 @@ for (const [name, [text, says]] of Object.entries(WRONG)) {
   });
 }
 
+test('the chooser offers only types of file that can be read', async () => {
+  const offered = (await (await pages.open('#caseload')).getAttribute('#files', 'accept')).split(',');
+  assert.ok(offered.includes('.csv'));
+  for (const ending of [...offered, '.jsonl']) {
+    const page = await choose(`list${ending}`, 'Colour,Size\nred,3\n');
+    const error = await page.innerText('#files-error p');
+    assert.equal(error.includes('is not a supported type of file'), !offered.includes(ending), error);
+  }
+});
+
 test('a password', async () => {
   const page = await pages.open('#caseload');
   await page.setInputFiles('#files', {name: 'locked.xlsx', mimeType: 'text/plain', buffer: Buffer.from('d0cf11e0a1b11ae1', 'hex')});

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import {execFileSync} from 'node:child_process';
 import {after, before, test} from 'node:test';
-import {PYTHON, answered, press, start, type} from './browser.mjs';
+import {answered, press, start, type, wordText} from './browser.mjs';
 import {addReport, chooseEvent, openFile, openSigns, sayNewConcern, savedRecord} from './concern.mjs';
 import {PROGRAM} from './program.mjs';
 import {recordOf} from './saved-records.mjs';
@@ -14,7 +14,6 @@ const TODAY = '2027-01-03';
 const NOW = `${TODAY}T10:00`;
 const ADD = 'Add to the record';
 const HUNGRY = 'The child is often hungry and left alone at night';
-const READ_WORD = 'import re, sys, zipfile; print(re.sub("<[^>]*>", "", zipfile.ZipFile(sys.argv[1]).read("word/document.xml").decode()))';
 
 let pages;
 before(async () => {
@@ -49,11 +48,6 @@ async function addOn(page, date) {
 async function tick(page, selector) {
   await page.check(selector);
   await answered(page);
-}
-
-async function wordText(page, name) {
-  const [download] = await Promise.all([page.waitForEvent('download'), press(page, name)]);
-  return execFileSync(PYTHON, ['-c', READ_WORD, await download.path()], {encoding: 'utf8'});
 }
 
 async function confirmNeglect(page, date) {

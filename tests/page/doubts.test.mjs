@@ -127,10 +127,15 @@ task('the first id of a child asks about the earlier entries', () => pages, asyn
   assert.deepEqual(await questions(page), []);
 });
 
-test('closing a disagreement asks what happened to the decision', async () => {
-  const page = await openRecords(await pages.open(), RECORDS.filter(({kind}) => kind === 'dispute'));
+task('a typed outcome does not end the question about a child at risk', () => pages, async ({open, check}) => {
+  const page = await openRecords(await open(), [recordOf('dispute', 'D-2', [
+    ['raised', '2026-12-21', {by: 'school', parties: ['school', 'local-authority']}], ['at-risk', '2026-12-21']])]);
   await press(page, 'Record that it is resolved');
   assert.ok(await page.locator('#q-decision').isVisible());
+  await page.getByLabel('What was the outcome?').fill('Social care will not change its decision.');
+  await press(page, 'Add to the record');
+  await check('risk-after-closure');
+  assert.match(await page.innerText('.sg-answer'), /still at risk/);
 });
 
 test('a withdrawn note’s allegation is in no copy or printout', async () => {
@@ -162,6 +167,27 @@ test('a withdrawn note’s allegation is in no copy or printout', async () => {
   await sayNewConcern(page);
   for (const text of [...texts, await copy(), await printout()])
     assert.doesNotMatch(text, /uncle|sexual abuse|private/);
+});
+
+test('a task that was ticked is not named after its note is withdrawn, and the pupil leaves the manager’s list', async () => {
+  const concern = entries => recordOf('concern', 'C-9', entries.map(([type, fields]) => [type, DAY, {recorded: `${DAY}T10:00:00Z`, ...fields}]));
+  const entries = [['facts', {'record-keeper': 'teacher'}], ['note', {text: 'She said that her uncle touches her private parts.'}],
+    ['note-reviewed', {'note': 'e2', 'sexual-abuse': 'confirmed'}], ['step-done', {step: 'keep-child-with-you@e2'}]];
+  const withdrawn = concern([...entries, ['retracted', {'corrects': 'e2', 'correction-reason': 'Wrong pupil'}],
+    ['note-reviewed', {'note': 'e2', 'sexual-abuse': 'rejected'}]]);
+  const printout = async records => {
+    const page = await openRecords(await pages.open(), records);
+    await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
+    await page.emulateMedia({media: 'print'});
+    return page.innerText('main');
+  };
+  assert.match(await printout([concern(entries)]), /Child kept safe/);
+  const text = await printout([withdrawn]);
+  assert.match(text, /Removed/);
+  assert.doesNotMatch(text, /kept safe|keep.child|sexual|uncle/i);
+  const list = await printout([withdrawn, ...RECORDS.filter(({kind}) => kind === 'meeting')]);
+  assert.match(list, /M-1/);
+  assert.doesNotMatch(list, /Concern C-9\s*:|risk of harm/);
 });
 
 task('a form says when its event is dated before the note that it answers', () => pages, async ({open, check}) => {

@@ -1,17 +1,13 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // What was typed is used as its writer meant, and is not used before they are ready. Today is Thursday 24 December 2026.
 import assert from 'node:assert/strict';
-import {execFileSync} from 'node:child_process';
 import {after, before, test} from 'node:test';
-import {PYTHON, answered, chooseArea, press, saved, start, type} from './browser.mjs';
+import {answered, chooseArea, press, saved, start, type, wordText} from './browser.mjs';
 import {addReport, savedRecord, sayNewConcern} from './concern.mjs';
 import {RECORDS, openRecords} from './saved-records.mjs';
 import {task} from './task.mjs';
 import {PARAGRAPHS} from '../../bindings/javascript/page/src/records/step-fields.js';
 
-const READ_WORD = `
-import re, sys, zipfile
-sys.stdout.buffer.write(re.sub('<[^>]*>', '', zipfile.ZipFile(sys.argv[1]).read('word/document.xml').decode()).encode())`;
 // A name, a reference or a few words.
 const ONE_LINE = ['about', 'action', 'agency', 'agency-name', 'approved-by', 'by', 'case', 'chair', 'child', 'commitment', 'council', 'course',
   'entry', 'ethnicity', 'for-recommendation', 'grant', 'group', 'item', 'lead', 'lowest-met', 'measure', 'meeting', 'name', 'organisation', 'owner',
@@ -29,11 +25,6 @@ const LEDGER = file('ledger.csv', 'Date,Purpose,Paid in,Paid out\n01/05/2025,Gra
 const ofKind = kind => RECORDS.filter(record => record.kind === kind);
 const warns = page => page.evaluate(() => !dispatchEvent(new Event('beforeunload', {cancelable: true})));
 const storedEvents = async page => JSON.parse((await saved(page, page.getByRole('button', {name: 'Save record'}))).text).events;
-
-async function wordsOf(page, button) {
-  const [download] = await Promise.all([page.waitForEvent('download'), press(page, button)]);
-  return execFileSync(PYTHON, ['-c', READ_WORD, await download.path()], {encoding: 'utf8'});
-}
 
 test('every text in every event has a box of the right size', async () => {
   const ask = request => pages.program.ask({'safeguard-request': 1, 'policy': 'leeds', 'now': '2026-12-24T05:40', 'compact': true, ...request});
@@ -67,7 +58,7 @@ test('the next agenda keeps its date, time and files when an attendee is ticked'
   await answered(page);
   assert.equal(await page.getByLabel('Date of the next meeting').inputValue(), '4/2/2027 14:30');
   assert.deepEqual(await page.locator('#agenda-records').evaluate(input => [...input.files].map(({name}) => name)), ['R-1.json']);
-  assert.match(await wordsOf(page, 'Save the agenda in Word'), /4 Feb(ruary)? 2027.{1,20}(14:30|2[.:]30)/);
+  assert.match(await wordText(page, 'Save the agenda in Word'), /4 Feb(ruary)? 2027.{1,20}(14:30|2[.:]30)/);
   await storedEvents(page);
   assert.equal(await warns(page), false);
 });
@@ -164,10 +155,10 @@ test('another heading cannot replace a listed one, or the one above it', async (
 test('a draft that is saved straight after typing finance’s totals has been checked against them', async () => {
   const page = await pages.open('#report');
   await page.setInputFiles('#files', LEDGER);
-  assert.match(await wordsOf(page, 'Save the Word draft'), /Fund statement \(not checked\)/);
+  assert.match(await wordText(page, 'Save the Word draft'), /Fund statement \(not checked\)/);
   await page.getByRole('textbox', {name: 'How much was received'}).fill('5,000');
   await page.getByRole('textbox', {name: 'How much was spent'}).fill('1,200.50');
-  assert.match(await wordsOf(page, 'Save the Word draft'), /Fund statement(?! \(not checked)/);
+  assert.match(await wordText(page, 'Save the Word draft'), /Fund statement(?! \(not checked)/);
 });
 
 task('a health visitor can raise a disagreement, and partners are asked which process applies', () => pages, async ({open, check}) => {
