@@ -75,6 +75,7 @@ task('the task about a substitute’s authority opens that question', () => page
   const page = await openRecords(await open(), [recordOf('meeting', 'M-1', [...MET,
     ['attended', DAY, {person: 'P3', for: 'police-delegate', as: 'substitute'}], ['vote', DAY, AGREED]])]);
   assert.deepEqual(await questions(page), ['authority']);
+  assert.match(await page.innerText('main'), /^The delegated .* police: the substitute does not count/m);
   await check('authority-task');
   await page.getByRole('button', {name: /^Answer this/}).click();
   assert.equal(await page.evaluate(() => document.activeElement.name), 'q-authority');
@@ -199,7 +200,7 @@ task('a form says when its event is dated before the note that it answers', () =
   await page.locator('.sg-steps > li', {hasText: 'Hold a strategy discussion'}).getByRole('button').first().click();
   await type(page, '#q-at', 'yesterday');
   await press(page, 'Add to the record');
-  assert.match(await page.innerText('#errors'), /note .* dated Thursday 24 December 2026, which is after Wednesday 23 December/);
+  assert.match(await page.innerText('#errors'), /note of Thu 24 Dec 2026 is dated after .* on Wed 23 Dec 2026, so its task is still open/);
   await check('before-its-note');
 });
 

@@ -67,7 +67,7 @@ function card(id, {words, look, subject}, summary, notices, links) {
       element('h2', {class: 'sg-do govuk-body', id, tabindex: -1}, summary.headline),
       ...summary.safety_notices.map(notice => paragraph(notice)),
       summary.steps.length > 0 ? stepList(summary) : null,
-      ...[...new Set(notices)].map(notice => paragraph(notice)),
+      ...[...new Set(notices)].map(notice => paragraph(capitalised(notice))),
       element('dl', {class: 'sg-facts govuk-body'}, ...summary.rows.map(row => fact(row.name, row.text)), fact('Rule', summary.rule)),
       caveatOf(summary),
       element('p', {class: 'govuk-body sg-screen sg-meeting-card__links'}, ...links)));
