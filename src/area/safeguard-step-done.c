@@ -196,6 +196,23 @@ has_ended_item (gconstpointer item, gconstpointer id)
   return g_strcmp0 (safeguard_checklist_item_peek_parts ((gpointer)item)->ended_by, id) == 0;
 }
 
+gboolean
+safeguard_step_done_names_retracted (const SafeguardResult *result, SafeguardEvent *event)
+{
+  const char *step = safeguard_event_peek_particular (event, SAFEGUARD_FIELD_STEP);
+  const char *mark = step != NULL ? strchr (step, '@') : NULL;
+
+  for (guint i = 0; mark != NULL && i < result->log->len; i++)
+    if (safeguard_event_is_of_type (result->log->pdata[i], SAFEGUARD_EVENT_RETRACTED)
+        && g_strcmp0 (
+               safeguard_event_peek_particular (result->log->pdata[i], SAFEGUARD_FIELD_CORRECTS),
+               mark + 1)
+               == 0)
+      return TRUE;
+
+  return FALSE;
+}
+
 static void
 warn_of_unused (SafeguardPlan *plan, GHashTable *unused)
 {
@@ -208,6 +225,7 @@ warn_of_unused (SafeguardPlan *plan, GHashTable *unused)
       if ((id != NULL && !g_hash_table_contains (unused, id))
           || g_ptr_array_find_with_equal_func (
               plan->items, safeguard_event_get_id (events->pdata[i]), has_ended_item, NULL)
+          || safeguard_step_done_names_retracted (plan->result, events->pdata[i])
           || safeguard_feed_notices_is_order_tick (plan->result, events->pdata[i]))
         continue;
 

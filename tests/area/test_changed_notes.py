@@ -356,6 +356,18 @@ class WrongPupil(unittest.TestCase):
         self.assertEqual(tasks(record), tasks(self.start(LATE)))
         self.assertFalse(self.names_it(record))
 
+    def test_a_tick_for_a_retracted_entry_gives_no_warning(self):
+        for kind in 'concern', 'dispute':
+            record = create(kind)
+            record.add('note', at='2027-01-27', id='n1', text=ABUSE)
+            step = next(item.id for item in record.evaluate().checklist
+                        if item.act == 'step-done' and item.id.endswith('@n1'))
+            record.add('step-done', at='2027-01-27', step=step)
+            record.retract('n1', 'Wrong pupil')
+            self.assertNotIn('no effect', record.evaluate().to_json(), kind)
+            record.add('step-done', at='2027-01-27', step='check-text@n9')
+            self.assertIn('no effect', record.evaluate().to_json(), kind)
+
     def test_a_note_that_was_entered_in_error_is_checked_only_for_danger(self):
         for reason, expected in (('Entered in error', {'n1'}), ('A mistake', {'n1'}), ('Typing mistake', {'n1', 'n2'}),
                                  ('Added by mistake', {'n1'}), ('Mistake', {'n1', 'n2'}), ('Error', {'n1', 'n2'}),
