@@ -319,6 +319,14 @@ class OpenWorkTest(TablesTest):
         # Its start is missing too, so retracting only this would reopen a finished plan.
         self.assertIn('plan-end-2025-01-06', self.list_types('001002'))
 
+    def test_a_broken_line_does_not_reopen_its_own_case(self):
+        self.set('cin_episodes', '13', 'close_date', '2026-11-02')
+        self.load()
+        next(row for row in self.tables['cin_episodes'] if row[0] == '13').extend(['moved', 'away'])
+        self.load(at=TUESDAY, status=1)
+        self.assertIn('referral-end-2026-08-17', self.list_types('001003'))
+        self.assertNotIn(('001003', 'assessment'), self.list_work(TUESDAY))
+
     def test_cleared_return_counts_although_the_childs_visit_is_unread(self):
         self.add('missing', '67,001007,2026-11-06,Missing,2026-11-07,,')
         self.load()
