@@ -150,8 +150,9 @@ class SearchTest(CommandTest):
         lines = self.first('thresholds/duties/section-47')['details']
         steps = [at for at, line in enumerate(lines) if (line['key'], line['depth']) == ('steps', 0)]
         self.assertEqual([lines[at]['label'] for at in steps], ['step 1', 'step 2'])
-        self.assertEqual([(line['key'], line['depth'], line['text']) for line in lines[steps[1] + 1:steps[1] + 3]],
-                         [('who', 1, 'social worker'), ('by', 1, 'today')])
+        self.assertEqual([(line['key'], line['depth'], line['text']) for line in lines[steps[1] + 1:steps[1] + 4]],
+                         [('after-headline', 1, 'Agree with the police and health how to keep the child safe.'),
+                          ('who', 1, 'social worker'), ('by', 1, 'today')])
 
     def test_an_unknown_name_points_to_search(self):
         for verb, *words in (('who', 'zzz'), ('who', '--decides', 'zzz'), ('may', 'zzz', 'agree', 'budget'),

@@ -8,6 +8,7 @@ def rows(summary):
     first, *others = shown or [{}]
     yield from ((row['name'], row['text']) for row in summary['rows'] if row.get('main'))
     first = {**first, 'by': '; '.join(filter(None, (first.get('by'), first.get('age'))))}
+    first['do'] = first.get('after_headline', first.get('do'))
     for label, key in ('do', 'do'), ('who', 'who'), ('when', 'by'), ('contact', 'contact'):
         if f'steps/0/{key}' not in summary.get('left_out', []):
             yield label, first.get(key)

@@ -12,7 +12,7 @@ import printed
 LINES = 25
 # What is asked for as a file, for a program, or in full.
 WHOLE = re.compile(r'--(explain|json|ics|format|release-note|readings|activity|missing)\b'
-                   r'|--section (facts|procedures)\b|^safeguard (add|show) .*--(list|checklist|events)\b'
+                   r'|--section (facts|procedures)\b|^safeguard (add|show) .*--(list|checklist|events|by team)\b'
                    r'|[>|]|^openssl|fund import|policy new|# refused')
 STOCKPORT = pathlib.Path('examples', 'stockport')
 # The cases of the demo, and the verbs that take them.

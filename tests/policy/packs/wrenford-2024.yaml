@@ -323,7 +323,7 @@ gaps:
   - {id: who-comes, where: governance/multi-agency-meetings/strategy, says: who else comes is not said, cite: {document: rules}}
   - {id: which-number, where: contacts/front-door, says: two numbers are printed, cite: {document: rules}}
   - {id: what-it-shows, where: not-shown/map, says: what it shows is not said, cite: {document: rules}}
-  - {id: how-long, where: timescales, says: how long a report is, is not said, cite: {document: rules}}
+  - {id: how-long, where: timescales, says: "how long a report is, is not said", cite: {document: rules}}
   - {id: who-inquires, where: governance/votes/inquiry, says: what follows where one is against it is not said, cite: {document: rules}}
 
 documents:
