@@ -299,6 +299,7 @@ keep_place (const Erasing *self, SafeguardEvent *event, SafeguardEvent *copy, gb
     {
       mark.follows = old->follows;
       mark.live_from = old->live_from;
+      mark.is_first_load = old->is_first_load;
       mark.not_held = old->not_held;
       mark.held = old->held;
       mark.erased_row = safeguard_event_get_id (get_original (self, event));

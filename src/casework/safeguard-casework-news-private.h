@@ -6,7 +6,7 @@
 
 typedef struct
 {
-  SafeguardDayNumber live_from;  /* or 0 */
+  SafeguardDayNumber live_from;  /* or 0; in a folder's first load, it is the day of that load */
   SafeguardDayNumber first_load; /* of this record */
 } SafeguardFeedStart;
 

@@ -79,9 +79,9 @@ test_sync_changes_nothing (void)
       g_autofree char *before = safeguard_area_record_to_json (record);
       g_autoptr (GError) error = NULL;
       GCancellable *outer = safeguard_stop_begin (cancelled);
-      g_autoptr (SafeguardTable) table
-          = safeguard_area_record_sync_node (record, safeguard_document_get_root (rows), NULL,
-                                             SAFEGUARD_MISSING_RETRACTED, NULL, &error);
+      g_autoptr (SafeguardTable) table = safeguard_area_record_sync_node (
+          record, safeguard_document_get_root (rows), NULL,
+          (SafeguardSyncContext){SAFEGUARD_MISSING_RETRACTED}, NULL, &error);
 
       safeguard_stop_end (outer);
 

@@ -29,6 +29,16 @@ class FolderTest(unittest.TestCase):
         tasks = work(area().load((self.folder / 'c1.json').read_text()))
         self.assertEqual(tasks & {'core-group', 'first-review-conference'}, {'first-review-conference'})
 
+    def test_a_first_load_is_history_but_a_later_child_brings_news(self):
+        old = [f'{row},' for row in ROWS[1:]]
+        lines = ['record,id,type,at,sexual-abuse', *old, f'c1,a,facts,{day(17)},yes']
+        self.sync(lines, ago=1, not_held=['step-done', 'strategy-discussion'])
+        self.sync([*lines, f'new,a,facts,{day(17)},yes'])
+        for name, is_news in ('c1', False), ('new', True):
+            record = area().load((self.folder / f'{name}.json').read_text())
+            for twin in record, record.to_typed():
+                self.assertEqual('strategy-discussion' in work(twin), is_news, name)
+
     def test_a_held_night_is_released_by_its_code(self):
         self.sync(ROWS)
         report = self.sync(ROWS[:2])
