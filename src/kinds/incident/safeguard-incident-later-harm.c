@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Finds a death or a further child that was reported after the national panel was told. */
-#include "safeguard-incident-history-parts-private.h"
+#include "safeguard-incident-history-internal.h"
 
 /* Whether the record had any facts or notes when @event was entered, and they are not dated later.
  */

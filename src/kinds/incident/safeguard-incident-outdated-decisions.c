@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Finds the decisions and notifications that later facts about an incident have overtaken. */
-#include "safeguard-incident-history-parts-private.h"
+#include "safeguard-incident-history-internal.h"
 
 static gboolean
 is_reported (const SafeguardIncidentHistory *self, guint fact)

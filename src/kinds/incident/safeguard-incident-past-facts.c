@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Finds what an incident's facts once required, although they no longer apply. */
-#include "safeguard-incident-history-parts-private.h"
+#include "safeguard-incident-history-internal.h"
 
 /* Whether any report of the fact @id is not covered by @event, which may be NULL. */
 static gboolean

@@ -33,7 +33,7 @@ safeguard_office_values_fit (const SafeguardOfficeColumn *column, const Safeguar
   const SafeguardOfficeLook *look = &column->look;
 
   /* Short titles may start with a number, as in "0-5 visits". */
-  if (field->type == SAFEGUARD_FIELD_TEXT && look->length > 8 && look->day <= 0.6)
+  if (field->type == SAFEGUARD_OFFICE_FIELD_TEXT && look->length > 8 && look->day <= 0.6)
     return TRUE;
 
   return safeguard_office_suits (look, field->type) >= 0.6;
@@ -62,7 +62,7 @@ labels_rows (const SafeguardOfficeTable *table, const SafeguardOfficeColumn *col
 {
   SafeguardOfficeFieldType type = column->field->type;
 
-  if (type != SAFEGUARD_FIELD_TEXT && type != SAFEGUARD_FIELD_AGENCY)
+  if (type != SAFEGUARD_OFFICE_FIELD_TEXT && type != SAFEGUARD_OFFICE_FIELD_AGENCY)
     return FALSE;
   if (table->shape == SAFEGUARD_SHAPE_LIST)
     return *column->heading == '\0' && (gconstpointer)column == table->columns->data;
@@ -128,11 +128,12 @@ safeguard_office_find_rival_column (SafeguardOffice *self,
   const SafeguardOfficeField *field = column->field;
 
   if (field == NULL || field->has_many || field->importance != SAFEGUARD_FIELD_DECIDES
-      || (field->type != SAFEGUARD_FIELD_DAY && field->type != SAFEGUARD_FIELD_NUMBER))
+      || (field->type != SAFEGUARD_OFFICE_FIELD_DAY
+          && field->type != SAFEGUARD_OFFICE_FIELD_NUMBER))
     return NULL;
   SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, other, table->columns)
     if (other->field == NULL && !other->is_mapped && !other->is_series
-        && (field->type == SAFEGUARD_FIELD_DAY ? other->look.day : other->look.number) > 0.5
+        && (field->type == SAFEGUARD_OFFICE_FIELD_DAY ? other->look.day : other->look.number) > 0.5
         && !is_superseded (other->heading) && !is_superseded (other->top)
         && !safeguard_office_mentions ("not-current", other->top)
         && safeguard_office_match_column (self, table, other, field, NULL)

@@ -51,8 +51,8 @@ safeguard_office_is_unexplained (SafeguardOffice *self,
       if (named == field)
         return TRUE;
       /* "Action" above A1 and A2 is not the title, and "Item" above sentences is not a number. */
-      is_named |= named->type == SAFEGUARD_FIELD_DAY ? column->look.day > 0.3
-                  : named->type == SAFEGUARD_FIELD_CODE
+      is_named |= named->type == SAFEGUARD_OFFICE_FIELD_DAY ? column->look.day > 0.3
+                  : named->type == SAFEGUARD_OFFICE_FIELD_CODE
                       ? column->look.length < 6
                       : safeguard_office_values_fit (column, named);
     }
@@ -93,7 +93,7 @@ can_claim (SafeguardOffice *self,
 {
   const SafeguardOfficeColumn *holder = safeguard_office_find_column (table, field->name);
   /* References such as Q1 look like dates. */
-  gboolean is_reference = field->type == SAFEGUARD_FIELD_CODE && column->look.length < 6;
+  gboolean is_reference = field->type == SAFEGUARD_OFFICE_FIELD_CODE && column->look.length < 6;
 
   if (safeguard_office_fits (self, column->heading)[field->index] < 50
       || safeguard_office_match_column (self, table, column, field, NULL)
@@ -107,8 +107,8 @@ can_claim (SafeguardOffice *self,
 
   /* Deadlines that cannot be read must not be ignored. */
   return is_reference
-         || (field->type == SAFEGUARD_FIELD_DAY && field->importance == SAFEGUARD_FIELD_DECIDES
-             && strlen (column->heading) > 2);
+         || (field->type == SAFEGUARD_OFFICE_FIELD_DAY
+             && field->importance == SAFEGUARD_FIELD_DECIDES && strlen (column->heading) > 2);
 }
 
 /* Whether @column has no field, or has one only because its heading is similar. */
@@ -139,7 +139,7 @@ place_known (SafeguardOffice *self, SafeguardOfficeTable *table)
         if (holder != NULL)
           holder->field = NULL;
         column->field = field;
-        if (field->type == SAFEGUARD_FIELD_CODE)
+        if (field->type == SAFEGUARD_OFFICE_FIELD_CODE)
           column->look.code = 1;
       }
 }
@@ -169,14 +169,14 @@ fits_cell (SafeguardOffice *self,
   if (strcmp (field->name, "ref") == 0)
     return safeguard_office_measure_ref (text) == strlen (text)
            && !safeguard_office_is_day (table->sheet->held, text) && strlen (text) < 10;
-  if (field->type == SAFEGUARD_FIELD_GROUP)
+  if (field->type == SAFEGUARD_OFFICE_FIELD_GROUP)
     return strlen (text) < 60 && safeguard_office_find_group (self, text) != NULL;
-  if (field->type == SAFEGUARD_FIELD_AGENCY)
+  if (field->type == SAFEGUARD_OFFICE_FIELD_AGENCY)
     return contains_agencies (self, text);
-  if (strcmp (field->name, "came") == 0 || field->type == SAFEGUARD_FIELD_MARK)
-    return table->shape == SAFEGUARD_SHAPE_LIST && field->type != SAFEGUARD_FIELD_NUMBER
+  if (strcmp (field->name, "came") == 0 || field->type == SAFEGUARD_OFFICE_FIELD_MARK)
+    return table->shape == SAFEGUARD_SHAPE_LIST && field->type != SAFEGUARD_OFFICE_FIELD_NUMBER
            && safeguard_office_read_mark (text) >= 0;
-  if (strcmp (field->name, "purpose") == 0 && field->type == SAFEGUARD_FIELD_ANY)
+  if (strcmp (field->name, "purpose") == 0 && field->type == SAFEGUARD_OFFICE_FIELD_ANY)
     return safeguard_office_read_purpose (text) != NULL;
   if (strcmp (field->name, "score") == 0)
     return safeguard_office_read_product (text, &a, &b);
@@ -192,7 +192,7 @@ fits_cell (SafeguardOffice *self,
     return safeguard_office_mentions ("local-review", text)
            || safeguard_office_says ("no-review", text);
 
-  return field->is_needed && field->type == SAFEGUARD_FIELD_TEXT && strlen (text) > 7
+  return field->is_needed && field->type == SAFEGUARD_OFFICE_FIELD_TEXT && strlen (text) > 7
          && !safeguard_office_is_day (table->sheet->held, text)
          && !safeguard_office_is_number (text);
 }
@@ -229,7 +229,7 @@ place_field (SafeguardOffice *self, SafeguardOfficeTable *table, const Safeguard
   SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     {
       /* Plain numbers are references only at the left edge. */
-      gboolean counts = field->type == SAFEGUARD_FIELD_CODE && column->look.number > 0.5
+      gboolean counts = field->type == SAFEGUARD_OFFICE_FIELD_CODE && column->look.number > 0.5
                         && (gpointer)column != table->columns->data;
       double share = !counts && safeguard_office_is_unexplained (self, table, column, field)
                          ? measure_share (self, table, column, field)
@@ -486,8 +486,8 @@ safeguard_office_place_columns (SafeguardOffice *self, SafeguardOfficeTable *tab
       {
         const SafeguardOfficeField *field = fields->pdata[i];
 
-        if ((field->type == SAFEGUARD_FIELD_TEXT && field->is_needed) == (round == 1)
-            && !(has_lists && field->type == SAFEGUARD_FIELD_AGENCY))
+        if ((field->type == SAFEGUARD_OFFICE_FIELD_TEXT && field->is_needed) == (round == 1)
+            && !(has_lists && field->type == SAFEGUARD_OFFICE_FIELD_AGENCY))
           place_field (self, table, field);
       }
 }

@@ -241,8 +241,8 @@ is_added_up (const Work *self, guint index, const char *text)
     return FALSE;
   SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeColumn, column, table->columns)
     if (column->index == index && column->field != NULL && !column->is_series
-        && column->field->type != SAFEGUARD_FIELD_ANY)
-      return column->field->type == SAFEGUARD_FIELD_NUMBER;
+        && column->field->type != SAFEGUARD_OFFICE_FIELD_ANY)
+      return column->field->type == SAFEGUARD_OFFICE_FIELD_NUMBER;
 
   return safeguard_office_is_number (text);
 }

@@ -272,10 +272,12 @@ is_neutral (const SafeguardOfficeKind *kind, const SafeguardOfficeField *field, 
 {
   return g_ascii_isdigit (*word) || safeguard_office_says ("heading-hint", word)
          || g_strv_contains ((const char *const *)kind->neutral_words, word)
-         || (field->type == SAFEGUARD_FIELD_DAY && safeguard_office_says ("heading-date", word))
+         || (field->type == SAFEGUARD_OFFICE_FIELD_DAY
+             && safeguard_office_says ("heading-date", word))
          || (field->has_many && safeguard_office_says ("heading-update", word))
-         || ((field->type == SAFEGUARD_FIELD_AGENCY || field->type == SAFEGUARD_FIELD_TEXT
-              || field->type == SAFEGUARD_FIELD_GROUP)
+         || ((field->type == SAFEGUARD_OFFICE_FIELD_AGENCY
+              || field->type == SAFEGUARD_OFFICE_FIELD_TEXT
+              || field->type == SAFEGUARD_OFFICE_FIELD_GROUP)
              && safeguard_office_says ("heading-name", word));
 }
 
@@ -310,7 +312,8 @@ safeguard_office_match_heading (const SafeguardOfficeKind *kind,
   const char *text = spell_out (heading);
   /* Brackets matter in "Due (rapid review)" and "Score (target)", but not in "Owner (job title)".
    */
-  gboolean is_value = field->type == SAFEGUARD_FIELD_DAY || field->type == SAFEGUARD_FIELD_NUMBER;
+  gboolean is_value
+      = field->type == SAFEGUARD_OFFICE_FIELD_DAY || field->type == SAFEGUARD_OFFICE_FIELD_NUMBER;
   g_autofree char *start
       = g_strndup (text, is_value || *text == '(' ? strlen (text) : strcspn (text, "("));
   g_autofree char *folded = safeguard_office_fold (strlen (start) <= LONGEST_HEADING ? start : "");

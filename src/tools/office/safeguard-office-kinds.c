@@ -71,27 +71,27 @@ safeguard_office_suits (const SafeguardOfficeLook *look, SafeguardOfficeFieldTyp
     return 0.93;
   switch (type)
     {
-    case SAFEGUARD_FIELD_DAY:
+    case SAFEGUARD_OFFICE_FIELD_DAY:
       return look->day > 0.3                          ? 1
              : look->mark > 0.5 && look->number < 0.5 ? 0.85
              : look->count < 2 && look->code < 1      ? 0.6
                                                       : 0.35;
-    case SAFEGUARD_FIELD_NUMBER:
+    case SAFEGUARD_OFFICE_FIELD_NUMBER:
       return look->number > 0.4 || look->scale > 0.6 || look->product > 0.5 ? 1
              : look->day > 0.6 || look->length > 24                         ? 0.3
                                                                             : 0.65;
-    case SAFEGUARD_FIELD_CODE:
+    case SAFEGUARD_OFFICE_FIELD_CODE:
       return look->code > 0.6 ? 1 : look->day > 0.6 || look->length > 12 ? 0.3 : 0.7;
-    case SAFEGUARD_FIELD_MARK:
+    case SAFEGUARD_OFFICE_FIELD_MARK:
       return look->mark > 0.5 && look->number < 0.9 ? 1 : look->number > 0.5 ? 0.3 : 0.7;
-    case SAFEGUARD_FIELD_ANY:
+    case SAFEGUARD_OFFICE_FIELD_ANY:
       return look->day > 0.8 && look->length < 11 ? 0.9 : 0.99;
-    case SAFEGUARD_FIELD_TEXT:
-    case SAFEGUARD_FIELD_AGENCY:
-    case SAFEGUARD_FIELD_GROUP:
+    case SAFEGUARD_OFFICE_FIELD_TEXT:
+    case SAFEGUARD_OFFICE_FIELD_AGENCY:
+    case SAFEGUARD_OFFICE_FIELD_GROUP:
     default:
       return look->day > 0.6 || (look->number > 0.7 && look->length < 12) || look->code > 0.7 ? 0.3
-             : type != SAFEGUARD_FIELD_TEXT && look->length > 50                              ? 0.6
+             : type != SAFEGUARD_OFFICE_FIELD_TEXT && look->length > 50                       ? 0.6
                                                                                               : 1;
     }
 }

@@ -62,10 +62,11 @@ describe_by_default (SafeguardOfficeField *field)
   field->meaning = is_other ? "other information, which is not used"
                             : g_strdup_printf ("the '%s' column", field->usual);
   field->ambiguous = none;
-  field->importance = field->type == SAFEGUARD_FIELD_DAY || field->type == SAFEGUARD_FIELD_NUMBER
-                          ? SAFEGUARD_FIELD_DECIDES
-                      : field->is_asked ? SAFEGUARD_FIELD_MATTERS
-                                        : SAFEGUARD_FIELD_HARMLESS;
+  field->importance
+      = field->type == SAFEGUARD_OFFICE_FIELD_DAY || field->type == SAFEGUARD_OFFICE_FIELD_NUMBER
+            ? SAFEGUARD_FIELD_DECIDES
+        : field->is_asked ? SAFEGUARD_FIELD_MATTERS
+                          : SAFEGUARD_FIELD_HARMLESS;
 }
 
 static SafeguardOfficeKind *

@@ -10,7 +10,8 @@ is_compared (const SafeguardOfficeColumn *column)
   const SafeguardOfficeField *field = column->field;
 
   return field != NULL && !field->has_many && field->importance != SAFEGUARD_FIELD_HARMLESS
-         && (field->type == SAFEGUARD_FIELD_DAY || field->type == SAFEGUARD_FIELD_NUMBER
+         && (field->type == SAFEGUARD_OFFICE_FIELD_DAY
+             || field->type == SAFEGUARD_OFFICE_FIELD_NUMBER
              || safeguard_office_column_is (column, "decision"));
 }
 
@@ -22,9 +23,9 @@ read_value (const SafeguardOfficeLine *line, const SafeguardOfficeField *field, 
 
   if (*text == '\0')
     return FALSE;
-  if (field->type == SAFEGUARD_FIELD_NUMBER)
+  if (field->type == SAFEGUARD_OFFICE_FIELD_NUMBER)
     return safeguard_office_read_numbers (text, value, 1) == 1;
-  if (field->type == SAFEGUARD_FIELD_DAY)
+  if (field->type == SAFEGUARD_OFFICE_FIELD_DAY)
     return (*value = safeguard_office_read_day (text, &line->days, NULL)) > 0;
 
   return (*value = safeguard_office_read_review_decision (text)) > SAFEGUARD_DECISION_AWAITED;
@@ -129,7 +130,7 @@ static const char *
 copy_cell (const SafeguardOfficeLine *from, const SafeguardOfficeField *field)
 {
   const char *text = safeguard_office_get (from, field->name);
-  SafeguardDayNumber day = field->type == SAFEGUARD_FIELD_DAY
+  SafeguardDayNumber day = field->type == SAFEGUARD_OFFICE_FIELD_DAY
                                ? safeguard_office_read_day (text, &from->days, NULL)
                                : 0;
   g_autofree char *written = day != 0 ? safeguard_day_number_to_iso (day) : NULL;

@@ -62,7 +62,7 @@ safeguard_table_copy_hash_cell (SafeguardTableCopy *copy,
                                 const char *text,
                                 gboolean is_rough)
 {
-  gboolean is_date = column->field != NULL && column->field->type == SAFEGUARD_FIELD_DAY;
+  gboolean is_date = column->field != NULL && column->field->type == SAFEGUARD_OFFICE_FIELD_DAY;
   SafeguardDayNumber date = safeguard_office_get_held_day (copy->dates.held, text);
   double number;
 
@@ -71,7 +71,7 @@ safeguard_table_copy_hash_cell (SafeguardTableCopy *copy,
   if (date != 0)
     return hash_date (date, is_rough);
   if ((safeguard_office_is_number (text)
-       || (column->field != NULL && column->field->type == SAFEGUARD_FIELD_NUMBER))
+       || (column->field != NULL && column->field->type == SAFEGUARD_OFFICE_FIELD_NUMBER))
       && safeguard_office_read_numbers (text, &number, 1) == 1 && ABS (number) < 1e12)
     return number != 0
                ? safeguard_hash_mix (3, (guint64)(ABS (number) * (is_rough ? 1 : 100) + 0.5))

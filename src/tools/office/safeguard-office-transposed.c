@@ -43,7 +43,7 @@ has_headings (SafeguardOffice *self, const SafeguardOfficeSheet *sheet, guint co
         {
           const SafeguardOfficeField *field = fields->pdata[i];
 
-          if (field->type != SAFEGUARD_FIELD_DAY || !names_field (self, text, field)
+          if (field->type != SAFEGUARD_OFFICE_FIELD_DAY || !names_field (self, text, field)
               || !g_hash_table_add (named, (gpointer)field))
             continue;
           is_of_reviews |= safeguard_office_mentions ("rapid-review", text)

@@ -34,7 +34,7 @@ can_do_without (const SafeguardYearRecords *records, const SafeguardYearColumn *
   if (strcmp (column->kind, "incidents") == 0)
     return g_strv_contains (review_steps, field->name);
 
-  return !column->is_deciding && field->type != SAFEGUARD_FIELD_DAY
+  return !column->is_deciding && field->type != SAFEGUARD_OFFICE_FIELD_DAY
          && strcmp (column->kind, "groups") != 0 && strcmp (column->kind, "agencies") != 0;
 }
 
