@@ -127,7 +127,7 @@ safeguard_result_show_only (SafeguardResult *self, SafeguardRuling *part)
   SafeguardRuling *ruling = SAFEGUARD_RULING (self);
 
   /* It is not one of the parts, because the checklist must not depend on it. */
-  g_object_set_data_full (G_OBJECT (self), "safeguard-shown", g_object_ref (part), g_object_unref);
+  g_set_object (&self->own_shown, part);
   self->shown = part;
   take_list (&ruling->clocks, safeguard_ruling_get_clocks (part));
   take_list (&ruling->findings, safeguard_ruling_get_findings (part));
