@@ -3,13 +3,14 @@
 #include "safeguard-minutes-private.h"
 
 #include "safeguard-actors-partners-private.h"
+#include "safeguard-area-record-private.h"
+#include "safeguard-copy-id-private.h"
 #include "safeguard-kind-meeting-private.h"
-#include "safeguard-link-private.h"
 #include "safeguard-meeting-business-private.h"
 #include "safeguard-name-key-private.h"
+#include "safeguard-ruling-shared-summary-private.h"
 #include "safeguard-sitting-private.h"
 #include "safeguard-step-done-private.h"
-#include "safeguard-ruling-shared-summary-private.h"
 
 const char *
 safeguard_minutes_format_time (SafeguardComposer *self, const SafeguardMoment *moment)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Passes the outcome of a vote or decision to the earlier meeting that left the matter open. */
-#include "safeguard-link-private.h"
+#include "safeguard-links-internal.h"
 
 #include "safeguard-kind-meeting-private.h"
 #include "safeguard-meeting-motions-private.h"

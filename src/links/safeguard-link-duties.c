@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Tells a partnership's record of the duties that a process or a meeting has done. */
-#include "safeguard-link-private.h"
+#include "safeguard-links-internal.h"
 
-#include "safeguard-feed-log-private.h"
 #include "safeguard-copy-id-private.h"
 #include "safeguard-document-write-private.h"
+#include "safeguard-feed-log-private.h"
 #include "safeguard-history-index-private.h"
 #include "safeguard-kind-meeting-private.h"
 #include "safeguard-kind-partnership-private.h"
@@ -12,7 +12,6 @@
 #include "safeguard-meeting-private.h"
 #include "safeguard-offices-private.h"
 #include "safeguard-process-subject-private.h"
-#include "safeguard-update-private.h"
 
 /* Until a partnership's record is opened, an earlier entry would make its duties start earlier. */
 static gboolean

@@ -3,7 +3,7 @@
  *
  * Trying each entry in turn would take quadratic time. So all the entries with one ending, such as
  * a return home, are tried together. */
-#include "safeguard-link-private.h"
+#include "safeguard-links-internal.h"
 
 #include "safeguard-concern-file-private.h"
 #include "safeguard-list-private.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* What a meeting's matters arising mean for the records that they name. */
-#include "safeguard-link-private.h"
+#include "safeguard-links-internal.h"
 
 #include "safeguard-actions-private.h"
 #include "safeguard-kind-meeting-private.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Makes offers, and stores them in a link's target. */
-#include "safeguard-link-private.h"
+#include "safeguard-links-internal.h"
 
 #include <string.h>
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Passes progress between a partnership's own records. A copy follows its source. */
-#include "safeguard-link-private.h"
+#include "safeguard-links-internal.h"
 
 #include "safeguard-step-done-private.h"
 

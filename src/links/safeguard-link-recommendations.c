@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Passes an action to the record that has the recommendation that it is for. */
-#include "safeguard-link-private.h"
+#include "safeguard-links-internal.h"
 
 #include <string.h>
 

@@ -6,14 +6,14 @@
  *
  * The digest covers the time when the entry was recorded, which changes if its record is rebuilt.
  * So an equal digest confirms that two entries are the same, but a different one proves nothing. */
-#include "safeguard-link-private.h"
+#include "safeguard-links-internal.h"
 
 #include <string.h>
 
-#include "safeguard-feed-log-private.h"
 #include "safeguard-action-plan-private.h"
 #include "safeguard-area-import-private.h"
 #include "safeguard-erasure-private.h"
+#include "safeguard-feed-log-private.h"
 #include "safeguard-meeting-business-private.h"
 #include "safeguard-note-review-private.h"
 #include "safeguard-process-subject-private.h"

@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Finds the links among a partnership's records, and applies them. */
-#include "safeguard-update-private.h"
+#include "safeguard-links-internal.h"
 
 #include <string.h>
 
-#include "safeguard-feed-log-private.h"
 #include "safeguard-area-partnership-private.h"
 #include "safeguard-error-parts-private.h"
-#include "safeguard-link-private.h"
+#include "safeguard-feed-log-private.h"
 #include "safeguard-name-key-private.h"
 
 /* Every link starts or ends at a record with one of these kinds or events. */

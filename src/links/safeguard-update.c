@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Updates one record from another. */
-#include "safeguard-update-private.h"
+#include "safeguard-links-internal.h"
 
-#include "safeguard-feed-log-private.h"
 #include "safeguard-area-partnership-private.h"
 #include "safeguard-camel-case-private.h"
 #include "safeguard-error-danger-private.h"
 #include "safeguard-event-draft-private.h"
-#include "safeguard-link-private.h"
+#include "safeguard-feed-log-private.h"
 #include "safeguard-listing-table-private.h"
 #include "safeguard-record-overlays-private.h"
 #include "safeguard-variant-fields-private.h"

@@ -2,8 +2,8 @@
 /* Passes the meetings in a business unit's sheets to its partnership's record. */
 #include "safeguard-office-stored-readers-private.h"
 
+#include "links/safeguard-links-private.h"
 #include "safeguard-error-parts-private.h"
-#include "safeguard-update-private.h"
 
 /* A list of dates may be only a plan, and apologies are sent in advance, so neither ends a task. */
 static gboolean

@@ -2,15 +2,15 @@
 /* Loads stored records, and adds the disputes to those from a business unit's tables. */
 #include "safeguard-office-private.h"
 
+#include "links/safeguard-links-private.h"
 #include "safeguard-dispute-log-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-ledger-private.h"
 #include "safeguard-loader-private.h"
+#include "safeguard-office-organisations-private.h"
 #include "safeguard-office-stored-readers-private.h"
 #include "safeguard-record-overlays-private.h"
 #include "safeguard-record-private.h"
-#include "safeguard-update-private.h"
-#include "safeguard-office-organisations-private.h"
 
 typedef struct
 {

@@ -1,8 +1,16 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* What other modules may call to update one record from another, and to read records together. */
 #pragma once
 
-#include "safeguard-moment-private.h"
 #include "safeguard-node-private.h"
+
+/* --- safeguard-link-matters-arising.c */
+
+/* The id of the record that a matter arising is about, or NULL for any other event. */
+const char *safeguard_matter_get_record (SafeguardEvent *event);
+gboolean safeguard_event_completes_action (SafeguardEvent *event);
+
+/* --- safeguard-update.c */
 
 /* As safeguard_area_record_update_from(). @fields is a map, or NULL. (transfer full) */
 SafeguardTable *safeguard_area_record_update_from_node (SafeguardAreaRecord *self,

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* What the files of this folder share. No other module includes it. */
 #pragma once
 
-#include "safeguard-area-record-private.h"
 #include "safeguard-area-transfer-private.h"
 #include "safeguard-copy-id-private.h"
+#include "safeguard-links-private.h"
 #include "safeguard-result-private.h"
 
 /* A link passes entries from a source record to a target. */
@@ -241,9 +242,6 @@ void safeguard_link_offer_duty (SafeguardLink *self,
 
 /* --- safeguard-link-matters-arising.c */
 
-/* The id of the record that a matter arising is about, or NULL for any other event. */
-const char *safeguard_matter_get_record (SafeguardEvent *event);
-gboolean safeguard_event_completes_action (SafeguardEvent *event);
 void safeguard_linked_decisions_free (SafeguardLinkedDecisions *self);
 /* Whether @record had started, and has the action if there is one. Its id is not checked. */
 gboolean safeguard_matter_fits (SafeguardEvent *event, SafeguardLinkedRecord *record);
