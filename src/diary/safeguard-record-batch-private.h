@@ -3,10 +3,9 @@
  */
 #pragma once
 
+#include "loader/safeguard-loader-private.h"
 #include "safeguard-answer-context-private.h"
 #include "safeguard-due-records-private.h"
-#include "safeguard-input-danger-private.h"
-#include "safeguard-loader-private.h"
 
 /* The records are kept in memory. Each value in their texts counts as one. */
 #define SAFEGUARD_BATCH_MAX_SIZE 6500000

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Reads the events of a child's journey from a request, and evaluates them as a concern. */
-#include "safeguard-ruling-findings-private.h"
-#include "safeguard-input-danger-private.h"
-#include "safeguard-journey-view-private.h"
 #include "safeguard-issue-remedy-private.h"
+#include "safeguard-journey-view-private.h"
 #include "safeguard-request-record-private.h"
 #include "safeguard-result-details-private.h"
+#include "safeguard-ruling-findings-private.h"
 
 /* The date that selects the editions: the requested one, or that of the last event. An impossible
  * date is reported when the events are read. */

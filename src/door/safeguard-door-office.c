@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "safeguard-folder-private.h"
+#include "loader/safeguard-loader-private.h"
 
 /* An uploaded file has a path too, but the other files in its folder have nothing to do with it. */
 static gboolean

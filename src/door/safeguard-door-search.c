@@ -4,8 +4,8 @@
 
 #include <string.h>
 
+#include "loader/safeguard-loader-private.h"
 #include "safeguard-answer-summary-private.h"
-#include "safeguard-input-danger-private.h"
 #include "safeguard-node-remedy-private.h"
 #include "safeguard-search-private.h"
 #include "safeguard-words-private.h"

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "safeguard-door-place-private.h"
-#include "safeguard-input-danger-private.h"
+#include "loader/safeguard-loader-private.h"
 #include "safeguard-issue-hiding-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-json-private.h"

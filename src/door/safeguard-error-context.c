@@ -4,9 +4,9 @@
 
 #include <string.h>
 
+#include "loader/safeguard-loader-private.h"
 #include "safeguard-danger-limit-private.h"
 #include "safeguard-error-parts-private.h"
-#include "safeguard-input-danger-private.h"
 #include "safeguard-unparsed-words-private.h"
 
 char *

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "safeguard-document-write-private.h"
-#include "safeguard-input-danger-private.h"
 #include "safeguard-node-remedy-private.h"
 #include "safeguard-relative-date-private.h"
 #include "safeguard-request-types-private.h"

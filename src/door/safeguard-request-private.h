@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "loader/safeguard-loader-private.h"
 #include "safeguard-answer-context-private.h"
 #include "safeguard-catalogue-private.h"
-#include "safeguard-door-danger-private.h"
 #include "safeguard-discretion-private.h"
-#include "safeguard-input-danger-private.h"
+#include "safeguard-door-danger-private.h"
 #include "safeguard-lines-private.h"
 #include "safeguard-ruling-private.h"
 

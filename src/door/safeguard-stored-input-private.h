@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "loader/safeguard-loader-private.h"
 #include "safeguard-request-private.h"
-#include "safeguard-loader-private.h"
 
 /* A stored record (the format "safeguard-record") as the input of a request. */
 typedef struct

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Searches a rejected request, or a file that could not be used, for a report of immediate danger.
  */
-#include "safeguard-input-danger-private.h"
+#include "safeguard-loader-internal.h"
 
 #include <string.h>
 
@@ -12,7 +12,6 @@
 #include "safeguard-document-private.h"
 #include "safeguard-encoding-private.h"
 #include "safeguard-error-danger-private.h"
-#include "safeguard-loader-private.h"
 #include "safeguard-reading-switch-private.h"
 
 void

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-list-files-private.h"
+/* Gathers the files of a list or a request from a caller's inputs and folders. */
+#include "safeguard-loader-private.h"
 
 #include "safeguard-fund-text-private.h"
 #include "safeguard-input-private.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Decides between records that have the same id. A record only grows, apart from erasures. */
-#include "safeguard-loader-private.h"
+#include "safeguard-loader-internal.h"
 
 #include "safeguard-area-record-private.h"
 #include "safeguard-erasure-private.h"

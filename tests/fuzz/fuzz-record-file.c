@@ -2,8 +2,8 @@
 /* The pieces of any file are inside it, in order, and do not overlap. */
 #include "fuzz.h"
 
+#include "loader/safeguard-loader-private.h"
 #include "safeguard-encoding-private.h"
-#include "safeguard-file-content-private.h"
 
 int
 LLVMFuzzerTestOneInput (const uint8_t *data, size_t size)

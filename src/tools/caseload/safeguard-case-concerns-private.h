@@ -3,9 +3,9 @@
  * as for a census. Their open duties are the records' own tasks. */
 #pragma once
 
+#include "loader/safeguard-loader-private.h"
 #include "safeguard-case-rows-private.h"
 #include "safeguard-list-omissions-private.h"
-#include "safeguard-loader-private.h"
 
 typedef struct _SafeguardCaseConcerns
 {

@@ -3,11 +3,11 @@
  * children fit in memory. */
 #pragma once
 
+#include "loader/safeguard-loader-private.h"
 #include "safeguard-case-coverage-private.h"
-#include "safeguard-case-fields-private.h"
 #include "safeguard-case-duties-private.h"
+#include "safeguard-case-fields-private.h"
 #include "safeguard-case-returns-private.h"
-#include "safeguard-folder-private.h"
 #include "safeguard-not-used-private.h"
 
 #include <gio/gio.h>

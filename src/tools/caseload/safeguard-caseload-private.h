@@ -3,11 +3,11 @@
 
 #include <safeguard/safeguard.h>
 
+#include "loader/safeguard-loader-private.h"
 #include "safeguard-case-count-private.h"
-#include "safeguard-folder-private.h"
 #include "safeguard-json-private.h"
-#include "safeguard-published-figures-private.h"
 #include "safeguard-layers-private.h"
+#include "safeguard-published-figures-private.h"
 
 typedef struct _SafeguardSuppressedFigures SafeguardSuppressedFigures;
 

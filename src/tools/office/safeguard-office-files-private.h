@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "safeguard-folder-private.h"
+#include "loader/safeguard-loader-private.h"
 #include "safeguard-monitor-private.h"
 #include "safeguard-year-records-private.h"
 

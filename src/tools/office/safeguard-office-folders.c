@@ -2,10 +2,10 @@
 /* Finds a business unit's files in the files and folders that someone has named. */
 #include "safeguard-office-files-private.h"
 
+#include "loader/safeguard-loader-private.h"
 #include "safeguard-file-private.h"
-#include "safeguard-folder-private.h"
-#include "safeguard-office-report-files-private.h"
 #include "safeguard-office-formats-private.h"
+#include "safeguard-office-report-files-private.h"
 #include "safeguard-seal-private.h"
 
 #include <glib/gstdio.h>

@@ -3,10 +3,10 @@
 #include "safeguard-office-private.h"
 
 #include "links/safeguard-links-private.h"
+#include "loader/safeguard-loader-private.h"
 #include "safeguard-dispute-log-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-ledger-private.h"
-#include "safeguard-loader-private.h"
 #include "safeguard-office-organisations-private.h"
 #include "safeguard-office-stored-readers-private.h"
 #include "safeguard-record-overlays-private.h"
