@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-accounts-private.h"
+/* What several entries said under one heading. A later account adds to an earlier one. */
+#include "safeguard-documents-internal.h"
 
 typedef struct
 {

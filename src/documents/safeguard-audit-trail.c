@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-audit-trail-private.h"
+/* Who made each entry, and what has been done to it since. It is read from the stored events. */
+#include "safeguard-documents-internal.h"
 
 #include "safeguard-erasure-private.h"
 #include "safeguard-journey-steps-private.h"

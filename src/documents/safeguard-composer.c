@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Sets up a document for a result, and fills in its wording, dates and amounts. */
-#include "safeguard-composer-private.h"
+#include "safeguard-documents-internal.h"
 
 #include <string.h>
 
+#include "safeguard-area-partnership-private.h"
 #include "safeguard-feed-notices-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-string-chunk-printf-private.h"
 #include "safeguard-wording-private.h"
-#include "safeguard-area-partnership-private.h"
 
 GHashTable *
 safeguard_document_type_collect_wording (const SafeguardDocumentType *type, SafeguardResult *result)

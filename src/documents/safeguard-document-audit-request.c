@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The letter that asks one agency to take part in an audit, and its self-assessment form. */
-#include "safeguard-composer-private.h"
+#include "safeguard-documents-internal.h"
 
 #include "safeguard-area-partnership-private.h"
 #include "safeguard-audit-private.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* A letter that asks one partner to pay its contribution to the fund. */
-#include "safeguard-fund-papers-private.h"
+#include "safeguard-documents-internal.h"
 
 #include "safeguard-grants-private.h"
 

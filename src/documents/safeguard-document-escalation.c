@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The written challenge for the current stage of a dispute, with the history so far. */
-#include "safeguard-composer-private.h"
+#include "safeguard-documents-internal.h"
 
-#include "safeguard-accounts-private.h"
+#include "safeguard-citation-unconfirmed-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-dispute-progress-private.h"
-#include "safeguard-citation-unconfirmed-private.h"
 #include "safeguard-escalation-private.h"
 
 #define ANSWER_LINES 5

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The income in a fund's statement. Only the table of contributions lists the partners. */
-#include "safeguard-fund-papers-private.h"
+#include "safeguard-documents-internal.h"
 
 /* Takes @table, leaves out its empty columns, and adds a total of the amounts. */
 static void

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The section of a fund's statement that has next year's budget and promises. */
-#include "safeguard-fund-papers-private.h"
+#include "safeguard-documents-internal.h"
 
 static const char *
 format_amount (SafeguardComposer *self, gint64 pence)

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The fund's statement for a financial year, with the forecast and next year's shares. It is for a
  * board, so it gives the cost of reviews only as a total. */
-#include "safeguard-fund-papers-private.h"
+#include "safeguard-documents-internal.h"
 
-#include "safeguard-list-private.h"
-#include "safeguard-grants-private.h"
-#include "safeguard-reserves-private.h"
 #include "safeguard-area-partnership-private.h"
+#include "safeguard-grants-private.h"
+#include "safeguard-list-private.h"
+#include "safeguard-reserves-private.h"
 
 #define MAX_EXCEPTIONS 40
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The SafeguardDocumentInfo object, which describes one document that a record offers. */
-#include "safeguard-documents-private.h"
+#include "safeguard-documents-internal.h"
 
 /**
  * SafeguardDocumentInfo:

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The minutes of a meeting: attendance, quorum, and each item with its votes, decisions and
  * actions. */
-#include "safeguard-minutes-private.h"
+#include "safeguard-documents-internal.h"
 
 #include "safeguard-actions-private.h"
 #include "safeguard-actors-partners-private.h"

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* What other modules may call to write a document from a record. */
 #pragma once
 
-#include "safeguard-result-private.h"
+#include "safeguard-json-private.h"
 
 /* Which document to make. */
 typedef struct
@@ -19,10 +20,5 @@ GBytes *safeguard_documents_make (SafeguardResult *result,
                                   SafeguardDocumentInfo **made,
                                   GError **error);
 
-SafeguardDocumentInfo *safeguard_document_info_new (const char *name,
-                                                    const char *title,
-                                                    const char *to,
-                                                    const char *to_name,
-                                                    gboolean confidential);
 /* A SafeguardWriteItem. */
 void safeguard_document_info_write (gpointer info, SafeguardJson *json);

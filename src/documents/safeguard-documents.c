@@ -1,18 +1,16 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Lists the documents that a record offers, and makes one of them. */
-#include "safeguard-documents-private.h"
+#include "safeguard-documents-internal.h"
 #include "safeguard-name-key-private.h"
 
 #include <string.h>
 
 #include "safeguard-area-record-private.h"
-#include "safeguard-composer-private.h"
+#include "safeguard-join-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-paper-writers-private.h"
 #include "safeguard-policy-private.h"
-#include "safeguard-record-sections-private.h"
 #include "safeguard-wording-private.h"
-#include "safeguard-join-private.h"
 
 static const SafeguardDocumentType *const types[] = {
 #define DOCUMENT(id) &safeguard_document_type_##id,

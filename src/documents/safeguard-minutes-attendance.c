@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The part of the minutes that says who attended, and whether the meeting was quorate. */
-#include "safeguard-minutes-private.h"
+#include "safeguard-documents-internal.h"
 
 #include "safeguard-actors-partners-private.h"
 #include "safeguard-area-record-private.h"

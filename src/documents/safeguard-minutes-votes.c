@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* A vote in the minutes: its outcome, its ballots and what follows. */
-#include "safeguard-minutes-private.h"
+#include "safeguard-documents-internal.h"
 
 #include "safeguard-actors-partners-private.h"
 #include "safeguard-join-private.h"

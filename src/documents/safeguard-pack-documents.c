@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The documents whose headings and fields a pack chooses. */
-#include "safeguard-record-sections-private.h"
+#include "safeguard-documents-internal.h"
 
-#include "safeguard-accounts-private.h"
 #include "safeguard-layouts-private.h"
 #include "safeguard-listing-table-private.h"
 #include "safeguard-name-key-private.h"
