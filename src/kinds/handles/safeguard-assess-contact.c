@@ -2,12 +2,12 @@
 /* Assesses a concern in one call, from an area's name and lists of facts. */
 #include "safeguard-catalogue-private.h"
 
+#include "safeguard-handles-internal.h"
 #include "safeguard-case-words-private.h"
 #include "safeguard-catalogue-shared-private.h"
 #include "safeguard-encoding-private.h"
-#include "safeguard-moment-private.h"
-#include "safeguard-handles-private.h"
 #include "safeguard-level-outside-england-private.h"
+#include "safeguard-moment-private.h"
 
 /* The best available thresholds for a child in @area. */
 static SafeguardThresholds *

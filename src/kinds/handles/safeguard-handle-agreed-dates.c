@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Gives the handle for a dispute or a review the dates that people agreed, as a record reads them.
  */
-#include "safeguard-handles-private.h"
+#include "safeguard-handles-internal.h"
 
 #include "safeguard-acts-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-escalation-private.h"
-#include "safeguard-handle-check-private.h"
 #include "safeguard-handle-policy-private.h"
 #include "safeguard-new-date-private.h"
 #include "safeguard-summary-notices-private.h"

@@ -3,12 +3,13 @@
 #include "safeguard-handles-private.h"
 
 #include "safeguard-acts-private.h"
+#include "safeguard-area-import-private.h"
 #include "safeguard-case-file-private.h"
+#include "safeguard-concern-endings-private.h"
 #include "safeguard-concern-events-private.h"
 #include "safeguard-concern-file-private.h"
-#include "safeguard-readings-private.h"
 #include "safeguard-patterns-private.h"
-#include "safeguard-concern-endings-private.h"
+#include "safeguard-readings-private.h"
 #include "safeguard-unreadable-events-private.h"
 
 static gconstpointer

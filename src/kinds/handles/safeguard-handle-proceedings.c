@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The public calls that follow a dispute or a review with a subject handle. They read the events as
  * a record does. */
-#include "safeguard-handles-private.h"
+#include "safeguard-handles-internal.h"
 
 #include "safeguard-handle-policy-private.h"
 #include "safeguard-incident-review-private.h"

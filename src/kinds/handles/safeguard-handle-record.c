@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Opens and evaluates the temporary record behind a subject handle's answer. */
-#include "safeguard-handles-private.h"
+#include "safeguard-handles-internal.h"
 
 #include "safeguard-policy-private.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Follows the timescales that start again, such as a second period of police protection. */
-#include "safeguard-handle-check-private.h"
+#include "safeguard-handles-internal.h"
 
 #include "safeguard-clock-private.h"
 #include "safeguard-concern-endings-private.h"
