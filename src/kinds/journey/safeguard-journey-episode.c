@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* SafeguardJourneyEpisode: one period of a child's case, such as a referral or a plan. */
-#include "safeguard-journey-view-private.h"
+#include "safeguard-journey-view-internal.h"
 
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"

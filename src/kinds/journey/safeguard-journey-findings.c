@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Gives a journey its findings about the stage, moves, missing steps and doubtful entries. */
-#include "safeguard-journey-view-private.h"
+#include "safeguard-journey-view-internal.h"
 
 #include "safeguard-issue-private.h"
 #include "safeguard-reckoning-private.h"

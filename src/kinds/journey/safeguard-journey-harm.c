@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Gives a journey its findings about danger, and about reports of harm that nobody has answered. */
-#include "safeguard-journey-view-private.h"
+#include "safeguard-journey-view-internal.h"
 
 #include "safeguard-phrase-private.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Lists a journey's episodes, and works out the highest level that was open on each date. */
-#include "safeguard-journey-view-private.h"
+#include "safeguard-journey-view-internal.h"
 
 /* The levels in a child's journey, lowest first. These are not an area's numbered levels. */
 typedef enum

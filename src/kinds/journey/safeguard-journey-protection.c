@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Works out when a child's police protection or emergency protection order ends. */
-#include "safeguard-journey-view-private.h"
+#include "safeguard-journey-view-internal.h"
 
 #include "safeguard-clock-holiday-end-private.h"
 #include "safeguard-finding-private.h"
