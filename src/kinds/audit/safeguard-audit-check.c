@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Checks a change to the record of an audit. */
-#include "safeguard-kind-audit-private.h"
+#include "safeguard-audit-internal.h"
 
 #include "safeguard-actions-private.h"
 #include "safeguard-history-index-private.h"
+#include "safeguard-name-key-private.h"
 #include "safeguard-nearest-private.h"
 #include "safeguard-plain-notes-private.h"
 #include "safeguard-policy-private.h"
-#include "safeguard-name-key-private.h"
 
 /* What is kept between changes, so that adding an event does not read the earlier ones. */
 typedef struct

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The checklist of an audit. */
-#include "safeguard-kind-audit-private.h"
+#include "safeguard-audit-internal.h"
 
 #include "safeguard-clock-private.h"
 #include "safeguard-list-private.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The fields of an audit's events. */
-#include "safeguard-kind-audit-private.h"
+#include "safeguard-audit-internal.h"
 
 static const struct
 {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The kind of record "audit": one round of a section 11 or section 175 audit. */
-#include "safeguard-kind-audit-private.h"
+#include "safeguard-audit-internal.h"
 
 #include "safeguard-common-state-private.h"
 #include "safeguard-policy-private.h"

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* What the files of this folder share. No other module includes it. */
 #pragma once
 
 #include "safeguard-audit-private.h"
