@@ -2,11 +2,11 @@
 /* The request fund-import, which turns an extract into events and can add them to a stored fund. */
 #include "safeguard-fund-read-private.h"
 
+#include "kinds/fund/safeguard-kind-fund-private.h"
 #include "safeguard-answer-summary-private.h"
 #include "safeguard-area-record-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-finding-private.h"
-#include "safeguard-fund-extract-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-mapped-private.h"
 #include "safeguard-stored-input-private.h"

@@ -5,10 +5,11 @@
 #include "safeguard-event-error-private.h"
 #include "safeguard-fund-private.h"
 #include "safeguard-fund-text-private.h"
-#include "safeguard-kind-fund-private.h"
+#include "kinds/fund/safeguard-kind-fund-private.h"
 #include "safeguard-node-remedy-private.h"
 #include "safeguard-request-keys-private.h"
 #include "safeguard-stored-input-private.h"
+#include "safeguard-checklist-item-private.h"
 
 #include <string.h>
 

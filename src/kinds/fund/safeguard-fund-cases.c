@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The steps of a business case: its tests, the decision and the signature. */
-#include "safeguard-kind-fund-private.h"
+#include "safeguard-fund-internal.h"
 
 #include "safeguard-fund-ruling-private.h"
 #include "safeguard-worded-item-private.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Converts the command's file for a fund: a list of events, or one event per line. */
-#include "safeguard-kind-fund-private.h"
+#include "safeguard-fund-internal.h"
 
 #include <string.h>
 

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-fund-extract-private.h"
+/* Adds the rows of a bank or finance extract to a fund's record. */
+#include "safeguard-fund-internal.h"
 
-#include "safeguard-feed-log-private.h"
 #include "safeguard-area-import-private.h"
 #include "safeguard-error-danger-private.h"
 #include "safeguard-event-error-private.h"
+#include "safeguard-feed-log-private.h"
 #include "safeguard-hint-private.h"
 #include "safeguard-issue-remedy-private.h"
-#include "safeguard-kind-fund-private.h"
 #include "safeguard-list-private.h"
 
 /* An error gives the lines of this many further rows. */

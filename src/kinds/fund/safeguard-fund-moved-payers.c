@@ -2,7 +2,7 @@
 /* Warnings about a stored id, such as `nhs-trust`, that has passed to another payer.
  *
  * The record's changes are made again in order, to find who each id meant when it was entered. */
-#include "safeguard-kind-fund-private.h"
+#include "safeguard-fund-internal.h"
 
 #include "safeguard-history-index-private.h"
 #include "safeguard-join-private.h"

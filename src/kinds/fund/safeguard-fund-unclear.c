@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Rejects a new pledge or addition to a reserve that could count the same money twice. */
-#include "safeguard-kind-fund-private.h"
+#include "safeguard-fund-internal.h"
 
 #include "safeguard-book-private.h"
 #include "safeguard-queries-private.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Notices about the events of a fund that have no effect. */
-#include "safeguard-kind-fund-private.h"
+#include "safeguard-fund-internal.h"
 
 #include "safeguard-unused-events-private.h"
 

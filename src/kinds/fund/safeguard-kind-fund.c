@@ -1,14 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The kind of record "fund": a partnership's money, and its statement for a financial year. */
-#include "safeguard-kind-fund-private.h"
+#include "safeguard-fund-internal.h"
 #include "safeguard-common-state-private.h"
 #include "safeguard-task-outcomes-private.h"
 
 #include "safeguard-fund-ruling-private.h"
 #include "safeguard-outlook-private.h"
-#include "safeguard-unused-events-private.h"
-#include "safeguard-fund-names-private.h"
 #include "safeguard-unlisted-payers-private.h"
+#include "safeguard-unused-events-private.h"
 
 static SafeguardFields *
 describe (const SafeguardContext *context, const char *name, GError **error)
