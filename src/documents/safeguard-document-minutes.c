@@ -3,11 +3,10 @@
  * actions. */
 #include "safeguard-documents-internal.h"
 
+#include "kinds/meeting/safeguard-kind-meeting-private.h"
 #include "safeguard-actions-private.h"
 #include "safeguard-actors-partners-private.h"
-#include "safeguard-kind-meeting-private.h"
 #include "safeguard-list-private.h"
-#include "safeguard-meeting-business-private.h"
 #include "safeguard-name-key-private.h"
 #include "safeguard-sitting-private.h"
 

@@ -2,12 +2,13 @@
 /* A vote in the minutes: its outcome, its ballots and what follows. */
 #include "safeguard-documents-internal.h"
 
+#include "kinds/meeting/safeguard-kind-meeting-private.h"
 #include "safeguard-actors-partners-private.h"
 #include "safeguard-join-private.h"
 #include "safeguard-list-private.h"
-#include "safeguard-meeting-motions-private.h"
 #include "safeguard-meeting-private.h"
 #include "safeguard-plan-private.h"
+#include "safeguard-sitting-private.h"
 #include "safeguard-vote-steps-private.h"
 
 /* Adds the field @id with the lines of @lines, unless there are none, and empties @lines. */

@@ -2,12 +2,14 @@
 /* The requests "meeting" and "vote". Each evaluates its input as a record of the kind "meeting". */
 #include "safeguard-request-record-private.h"
 
-#include "safeguard-kind-meeting-private.h"
+#include "kinds/meeting/safeguard-kind-meeting-private.h"
 #include "safeguard-meeting-private.h"
 #include "safeguard-record-private.h"
 #include "safeguard-request-keys-private.h"
 #include "safeguard-simple-file-private.h"
 #include "safeguard-vote-private.h"
+#include "safeguard-result-private.h"
+#include "safeguard-vote-event-private.h"
 
 /* --- the record */
 

@@ -2,8 +2,8 @@
 /* Passes the outcome of a vote or decision to the earlier meeting that left the matter open. */
 #include "safeguard-links-internal.h"
 
-#include "safeguard-kind-meeting-private.h"
-#include "safeguard-meeting-motions-private.h"
+#include "kinds/meeting/safeguard-kind-meeting-private.h"
+#include "safeguard-plan-private.h"
 #include "safeguard-vote-steps-private.h"
 
 static void

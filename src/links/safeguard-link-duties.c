@@ -2,13 +2,12 @@
 /* Tells a partnership's record of the duties that a process or a meeting has done. */
 #include "safeguard-links-internal.h"
 
+#include "kinds/meeting/safeguard-kind-meeting-private.h"
 #include "safeguard-copy-id-private.h"
 #include "safeguard-document-write-private.h"
 #include "safeguard-feed-log-private.h"
 #include "safeguard-history-index-private.h"
-#include "safeguard-kind-meeting-private.h"
 #include "safeguard-kind-partnership-private.h"
-#include "safeguard-meeting-business-private.h"
 #include "safeguard-meeting-private.h"
 #include "safeguard-offices-private.h"
 #include "safeguard-process-subject-private.h"

@@ -2,9 +2,8 @@
 /* What a meeting's matters arising mean for the records that they name. */
 #include "safeguard-links-internal.h"
 
+#include "kinds/meeting/safeguard-kind-meeting-private.h"
 #include "safeguard-actions-private.h"
-#include "safeguard-kind-meeting-private.h"
-#include "safeguard-meeting-business-private.h"
 #include "safeguard-meeting-private.h"
 #include "safeguard-name-key-private.h"
 #include "safeguard-vote-steps-private.h"

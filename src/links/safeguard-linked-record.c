@@ -10,11 +10,11 @@
 
 #include <string.h>
 
+#include "kinds/meeting/safeguard-kind-meeting-private.h"
 #include "safeguard-action-plan-private.h"
 #include "safeguard-area-import-private.h"
 #include "safeguard-erasure-private.h"
 #include "safeguard-feed-log-private.h"
-#include "safeguard-meeting-business-private.h"
 #include "safeguard-note-review-private.h"
 #include "safeguard-process-subject-private.h"
 

@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The kind of record "meeting": who attended, whether it was quorate, and its votes. */
-#include "safeguard-kind-meeting-private.h"
+#include "safeguard-meeting-internal.h"
 
 #include "safeguard-actions-private.h"
-#include "safeguard-meeting-business-private.h"
 #include "safeguard-meeting-private.h"
+#include "safeguard-stray-names-private.h"
 #include "safeguard-unused-events-private.h"
 #include "safeguard-vote-private.h"
-#include "safeguard-stray-names-private.h"
 
 typedef struct
 {

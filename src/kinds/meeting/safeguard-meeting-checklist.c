@@ -1,17 +1,16 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The checklist of a meeting: its attendance, its quorum, and whether it went ahead. */
-#include "safeguard-kind-meeting-private.h"
+#include "safeguard-meeting-internal.h"
 
 #include "safeguard-list-private.h"
-#include "safeguard-meeting-motions-private.h"
 #include "safeguard-meeting-summary-private.h"
+#include "safeguard-ruling-shared-summary-private.h"
+#include "safeguard-separate-posts-private.h"
 #include "safeguard-sitting-private.h"
 #include "safeguard-step-done-private.h"
 #include "safeguard-vote-private.h"
 #include "safeguard-vote-steps-private.h"
 #include "safeguard-worded-item-private.h"
-#include "safeguard-separate-posts-private.h"
-#include "safeguard-ruling-shared-summary-private.h"
 
 SafeguardChecklistItem *
 safeguard_meeting_add_step (SafeguardPlan *plan,

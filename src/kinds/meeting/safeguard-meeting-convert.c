@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Reads and converts a meeting's simple file. */
-#include "safeguard-kind-meeting-private.h"
+#include "safeguard-meeting-internal.h"
 
 #include <string.h>
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Gives the entries in a meeting's minutes the date of the meeting, whenever they are typed. */
-#include "safeguard-kind-meeting-private.h"
+#include "safeguard-meeting-internal.h"
 
 #include "safeguard-actions-private.h"
 #include "safeguard-document-write-private.h"

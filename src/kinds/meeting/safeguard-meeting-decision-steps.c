@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The steps that follow a meeting's votes and decisions. */
-#include "safeguard-kind-meeting-private.h"
+#include "safeguard-meeting-internal.h"
 
 #include "safeguard-actions-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-list-private.h"
-#include "safeguard-meeting-motions-private.h"
 #include "safeguard-meeting-private.h"
 #include "safeguard-vote-steps-private.h"
 #include "safeguard-worded-item-private.h"

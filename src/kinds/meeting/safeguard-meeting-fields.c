@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The fields of a meeting's events. */
-#include "safeguard-kind-meeting-private.h"
+#include "safeguard-meeting-internal.h"
 
 #include <string.h>
 
 #include "safeguard-governance-private.h"
-#include "safeguard-meeting-business-private.h"
 
 /* The rules understand more names than a form offers. */
 static SafeguardField *

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Settles a decision that had no quorum, by the absent partners' replies or by a later vote. */
-#include "safeguard-meeting-motions-private.h"
+#include "safeguard-meeting-internal.h"
 
-#include "safeguard-kind-meeting-private.h"
 #include "safeguard-name-key-private.h"
 
 /* Either string may be NULL. */

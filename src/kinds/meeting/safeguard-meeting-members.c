@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The attendance list of a meeting: who a form should offer, and who is recorded as attending. */
-#include "safeguard-kind-meeting-private.h"
+#include "safeguard-meeting-internal.h"
 
-#include "safeguard-meeting-private.h"
 #include "safeguard-actors-partners-private.h"
+#include "safeguard-meeting-private.h"
 
 typedef struct
 {

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The answer about a meeting: one headline, and a row for the quorum and each vote. */
-#include "safeguard-kind-meeting-private.h"
+#include "safeguard-meeting-internal.h"
 
 #include "safeguard-actions-private.h"
 #include "safeguard-list-private.h"
-#include "safeguard-meeting-motions-private.h"
 #include "safeguard-name-key-private.h"
 #include "safeguard-sitting-private.h"
 #include "safeguard-summary-caveats-private.h"

@@ -1,21 +1,19 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* A meeting's attendance and decisions, as tables. */
-#include "safeguard-meeting-business-private.h"
+#include "safeguard-meeting-internal.h"
 
+#include "safeguard-actions-private.h"
+#include "safeguard-actors-partners-private.h"
 #include "safeguard-entry-order-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-listing-private.h"
-#include "safeguard-meeting-motions-private.h"
 #include "safeguard-meeting-private.h"
 #include "safeguard-name-key-private.h"
 #include "safeguard-offices-private.h"
-#include "safeguard-vote-private.h"
-#include "safeguard-actors-partners-private.h"
-#include "safeguard-step-done-private.h"
-#include "safeguard-vote-steps-private.h"
-#include "safeguard-actions-private.h"
-#include "safeguard-kind-meeting-private.h"
 #include "safeguard-roster-private.h"
+#include "safeguard-step-done-private.h"
+#include "safeguard-vote-private.h"
+#include "safeguard-vote-steps-private.h"
 
 /* --- attendance */
 

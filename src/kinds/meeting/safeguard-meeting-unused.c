@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Notices about the events of a meeting that have no effect. */
-#include "safeguard-kind-meeting-private.h"
+#include "safeguard-meeting-internal.h"
 
 #include "safeguard-meeting-summary-private.h"
 #include "safeguard-name-key-private.h"
 #include "safeguard-unused-events-private.h"
-#include "safeguard-meeting-business-private.h"
 
 /* The answer if nobody had arrived late or left early. */
 static SafeguardQuorate

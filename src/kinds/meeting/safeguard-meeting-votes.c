@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Links each vote and decision of a record to the quorum at that time, and to its sign-offs. */
-#include "safeguard-kind-meeting-private.h"
+#include "safeguard-meeting-internal.h"
 
-#include "safeguard-meeting-motions-private.h"
 #include "safeguard-name-key-private.h"
 #include "safeguard-sitting-private.h"
 #include "safeguard-step-done-private.h"
