@@ -3,13 +3,14 @@
 #include "safeguard-links-internal.h"
 
 #include "kinds/meeting/safeguard-kind-meeting-private.h"
+#include "kinds/partnership/safeguard-kind-partnership-private.h"
 #include "safeguard-copy-id-private.h"
 #include "safeguard-document-write-private.h"
 #include "safeguard-feed-log-private.h"
 #include "safeguard-history-index-private.h"
-#include "safeguard-kind-partnership-private.h"
 #include "safeguard-meeting-private.h"
 #include "safeguard-offices-private.h"
+#include "safeguard-plan-private.h"
 #include "safeguard-process-subject-private.h"
 
 /* Until a partnership's record is opened, an earlier entry would make its duties start earlier. */

@@ -1,14 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Matches a late `duty-done` with its meeting, which then counts once, on the date it was held.
  * The table gives, for each meeting, the last date on which an entry can be for it. */
-#include "safeguard-held-meetings-private.h"
+#include "safeguard-partnership-internal.h"
 
 #include <string.h>
 
 #include "safeguard-action-plan-private.h"
 #include "safeguard-copy-id-private.h"
 #include "safeguard-duties-ruling-private.h"
-#include "safeguard-kind-partnership-private.h"
 #include "safeguard-new-date-private.h"
 
 static char *

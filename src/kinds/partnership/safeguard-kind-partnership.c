@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The kind of record "partnership": its posts, priorities and recurring duties. */
-#include "safeguard-kind-partnership-private.h"
+#include "safeguard-partnership-internal.h"
 
 #include "safeguard-assurance-private.h"
-#include "safeguard-name-key-private.h"
-#include "safeguard-partnership-private.h"
-#include "safeguard-step-wording-private.h"
-#include "safeguard-worded-item-private.h"
-#include "safeguard-separate-posts-private.h"
-#include "safeguard-new-date-private.h"
 #include "safeguard-entry-order-private.h"
+#include "safeguard-name-key-private.h"
+#include "safeguard-new-date-private.h"
+#include "safeguard-partnership-private.h"
+#include "safeguard-separate-posts-private.h"
+#include "safeguard-step-wording-private.h"
 #include "safeguard-stray-names-private.h"
+#include "safeguard-worded-item-private.h"
 
 typedef enum
 {

@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The dates that the partners have agreed for their recurring duties. */
-#include "safeguard-kind-partnership-private.h"
+#include "safeguard-partnership-internal.h"
 
 #include "safeguard-clock-private.h"
 #include "safeguard-copy-id-private.h"
 #include "safeguard-duties-ruling-private.h"
 #include "safeguard-new-date-private.h"
 #include "safeguard-policy-processes-private.h"
-#include "safeguard-held-meetings-private.h"
 
 static gboolean
 recurs (const SafeguardTimescaleRule *rule)

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The step that follows a change of lead safeguarding partner. */
-#include "safeguard-kind-partnership-private.h"
+#include "safeguard-partnership-internal.h"
 
 #include "safeguard-actors-partners-private.h"
 #include "safeguard-name-key-private.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The events that packs add to a partnership's record, such as a scorecard figure. */
-#include "safeguard-kind-partnership-private.h"
+#include "safeguard-partnership-internal.h"
 
 #include "safeguard-name-key-private.h"
 #include "safeguard-policy-processes-private.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Checks the people in post against the packs' requirements, such as those for a lay member. */
-#include "safeguard-kind-partnership-private.h"
+#include "safeguard-partnership-internal.h"
 
 #include "safeguard-assurance-private.h"
 #include "safeguard-name-key-private.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* A partnership's priorities. */
-#include "safeguard-kind-partnership-private.h"
+#include "safeguard-partnership-internal.h"
 
 #include "safeguard-action-plan-private.h"
 #include "safeguard-governance-private.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The registers that packs keep in a partnership's record, such as its pool of trainers. */
-#include "safeguard-kind-partnership-private.h"
+#include "safeguard-partnership-internal.h"
 
 #include "safeguard-name-key-private.h"
 #include "safeguard-typed-entries-private.h"

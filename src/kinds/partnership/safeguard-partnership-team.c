@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The checklist's step for the multi-agency child protection team. */
-#include "safeguard-kind-partnership-private.h"
+#include "safeguard-partnership-internal.h"
 
 #include "safeguard-worded-item-private.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Says when a partnership's record names a post's holder or delegate for all partners but one. */
-#include "safeguard-kind-partnership-private.h"
+#include "safeguard-partnership-internal.h"
 
 #include "safeguard-partnership-private.h"
 #include "safeguard-worded-item-private.h"
