@@ -4,6 +4,7 @@
 
 #include "kinds/meeting/safeguard-kind-meeting-private.h"
 #include "kinds/partnership/safeguard-kind-partnership-private.h"
+#include "kinds/process/safeguard-kind-process-private.h"
 #include "safeguard-copy-id-private.h"
 #include "safeguard-document-write-private.h"
 #include "safeguard-feed-log-private.h"
@@ -11,7 +12,6 @@
 #include "safeguard-meeting-private.h"
 #include "safeguard-offices-private.h"
 #include "safeguard-plan-private.h"
-#include "safeguard-process-subject-private.h"
 
 /* Until a partnership's record is opened, an earlier entry would make its duties start earlier. */
 static gboolean

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-process-chase-private.h"
+/* Decides whether a step with `chased` has waited too long. */
+#include "safeguard-process-internal.h"
 
-#include "safeguard-action-plan-private.h"
 #include "safeguard-act-keys-private.h"
+#include "safeguard-action-plan-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-new-date-private.h"
 #include "safeguard-result-private.h"

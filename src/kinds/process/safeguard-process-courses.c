@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-process-courses-private.h"
+/* A course's record is for one session, so the year would not count a second. */
+#include "safeguard-kind-process-private.h"
 
 static gboolean
 gives_attendance (const SafeguardTypedEvent *type)

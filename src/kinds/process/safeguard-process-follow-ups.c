@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The tasks that bad news starts in a process, such as a review that finds things worse. */
-#include "safeguard-process-follow-ups-private.h"
+#include "safeguard-process-internal.h"
 
 #include "safeguard-acts-private.h"
 #include "safeguard-entry-order-private.h"

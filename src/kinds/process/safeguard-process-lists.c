@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* A step that is needed once for each name in a list, such as each board's approval. */
-#include "safeguard-process-lists-private.h"
+#include "safeguard-process-internal.h"
 
 #include "safeguard-actions-private.h"
 #include "safeguard-acts-private.h"

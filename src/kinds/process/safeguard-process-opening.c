@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Adds and checks the fields that packs give to the event that opens a process. */
-#include "safeguard-process-opening-private.h"
+#include "safeguard-process-internal.h"
 
 #include "safeguard-typed-entries-private.h"
 

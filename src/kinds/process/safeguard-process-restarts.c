@@ -2,7 +2,7 @@
 /* Asks for a new record when a process is opened again for a new concern. A record follows its
  * process once, so its finished steps would hide a second allegation, or a child who cannot be
  * traced again. */
-#include "safeguard-process-restarts-private.h"
+#include "safeguard-process-internal.h"
 
 #include "safeguard-act-keys-private.h"
 #include "safeguard-acts-private.h"

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-process-rounds-private.h"
+/* Steps that come round again, such as a review, and the dates that people agree for them. */
+#include "safeguard-process-internal.h"
 
 #include "safeguard-act-keys-private.h"
 #include "safeguard-acts-private.h"

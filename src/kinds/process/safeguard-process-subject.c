@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Says which process a record follows, and what that process is about. */
-#include "safeguard-process-subject-private.h"
+#include "safeguard-kind-process-private.h"
 
 #include "safeguard-proceeding-private.h"
 #include "safeguard-result-private.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Names the urgent steps that nobody did before a process closed. */
-#include "safeguard-process-undone-private.h"
+#include "safeguard-process-internal.h"
 
 #include "safeguard-acts-private.h"
 #include "safeguard-clock-private.h"

@@ -2,13 +2,13 @@
 /* Fills the year's own tables from the fields that packs mark with `in-year`. */
 #include "safeguard-office-typed-private.h"
 
-#include "safeguard-error-parts-private.h"
-#include "safeguard-ledger-private.h"
+#include "kinds/process/safeguard-kind-process-private.h"
 #include "safeguard-area-record-private.h"
+#include "safeguard-error-parts-private.h"
 #include "safeguard-feed-mark-private.h"
+#include "safeguard-ledger-private.h"
 #include "safeguard-office-stored-private.h"
 #include "safeguard-proceeding-private.h"
-#include "safeguard-process-courses-private.h"
 #include "safeguard-string-chunk-printf-private.h"
 #include "safeguard-typed-entries-private.h"
 

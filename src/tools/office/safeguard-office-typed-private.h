@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "safeguard-process-subject-private.h"
 #include "safeguard-year-records-private.h"
 
 /* What the year takes from the fields and processes that packs declare. */

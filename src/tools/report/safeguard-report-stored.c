@@ -2,6 +2,7 @@
 /* The tables that come from stored records' own results at the end of the year. */
 #include "safeguard-report-stored-private.h"
 
+#include "kinds/process/safeguard-kind-process-private.h"
 #include "safeguard-actors-partners-private.h"
 #include "safeguard-audit-private.h"
 #include "safeguard-fund-ruling-private.h"
