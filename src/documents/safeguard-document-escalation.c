@@ -2,9 +2,10 @@
 /* The written challenge for the current stage of a dispute, with the history so far. */
 #include "safeguard-documents-internal.h"
 
+#include "kinds/dispute/safeguard-kind-dispute-private.h"
 #include "safeguard-citation-unconfirmed-private.h"
 #include "safeguard-clock-private.h"
-#include "safeguard-dispute-progress-private.h"
+#include "safeguard-dispute-steps-private.h"
 #include "safeguard-escalation-private.h"
 
 #define ANSWER_LINES 5

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* How the log of disputes and the yearly report group disputes. The names are our own, so that no
  * text from a record can be published. */
-#include "safeguard-dispute-log-private.h"
+#include "safeguard-kind-dispute-private.h"
 
 #include "safeguard-words-dispute-private.h"
 #include "safeguard-words-private.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Finds the steps of a dispute whose dates may be typos. The rules sort events by date, so a
  * response with too early a date would count for the wrong stage. */
-#include "safeguard-dispute-progress-private.h"
+#include "safeguard-dispute-internal.h"
 
 #include "safeguard-acts-private.h"
 #include "safeguard-finding-private.h"

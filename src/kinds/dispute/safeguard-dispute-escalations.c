@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Finds the escalations that both sides recorded, so that they count as one. When a challenge goes
  * to the managers, each side informs its own manager, and both may record that. */
-#include "safeguard-joint-escalations-private.h"
+#include "safeguard-dispute-internal.h"
 
 #include "safeguard-acts-private.h"
 #include "safeguard-event-private.h"
-#include "safeguard-dispute-log-private.h"
 #include "safeguard-proceeding-private.h"
 #include "safeguard-roster-private.h"
 

@@ -1,19 +1,20 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-dispute-log-private.h"
+/* What was said at each stage of a dispute, and who needs to act next. The rules decide the stages;
+ * this only sorts the record's events into them. */
+#include "safeguard-dispute-internal.h"
 
 #include <string.h>
 
 #include "safeguard-acts-private.h"
 #include "safeguard-clock-private.h"
+#include "safeguard-dispute-steps-private.h"
 #include "safeguard-escalation-private.h"
 #include "safeguard-event-fields-private.h"
-#include "safeguard-stage-responder-private.h"
 #include "safeguard-join-private.h"
 #include "safeguard-joined-names-private.h"
-#include "safeguard-dispute-steps-private.h"
 #include "safeguard-outsiders-private.h"
 #include "safeguard-roster-private.h"
-#include "safeguard-joint-escalations-private.h"
+#include "safeguard-stage-responder-private.h"
 
 #define UNNAMED_CHALLENGER "the agency that raised it"
 #define UNNAMED_RESPONDENT "the other agency"

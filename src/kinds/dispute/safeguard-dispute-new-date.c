@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The date that people have agreed for a dispute's current stage. */
-#include "safeguard-dispute-progress-private.h"
+#include "safeguard-dispute-internal.h"
 #include "safeguard-area-record-private.h"
 
 /* @id is that of the stage's outcome. */

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The table "stages" of a dispute. */
-#include "safeguard-dispute-progress-private.h"
+#include "safeguard-dispute-internal.h"
 
-#include "safeguard-dispute-log-private.h"
 #include "safeguard-listing-private.h"
 #include "safeguard-timescales-private.h"
 

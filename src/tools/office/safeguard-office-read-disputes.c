@@ -2,9 +2,9 @@
 /* Loads stored records, and adds the disputes to those from a business unit's tables. */
 #include "safeguard-office-private.h"
 
+#include "kinds/dispute/safeguard-kind-dispute-private.h"
 #include "links/safeguard-links-private.h"
 #include "loader/safeguard-loader-private.h"
-#include "safeguard-dispute-log-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-ledger-private.h"
 #include "safeguard-office-organisations-private.h"

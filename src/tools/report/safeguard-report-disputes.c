@@ -3,9 +3,9 @@
  * that no text from a record can be published. */
 #include "safeguard-report-sections-private.h"
 
+#include "kinds/dispute/safeguard-kind-dispute-private.h"
 #include "safeguard-compare-private.h"
 #include "safeguard-year-area-records-private.h"
-#include "safeguard-dispute-log-private.h"
 
 /* A larger number in a sheet is a typo or a reference. */
 #define MAX_STAGE 12

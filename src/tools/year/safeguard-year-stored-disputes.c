@@ -3,7 +3,7 @@
  * of every stage. */
 #include "safeguard-year-area-records-private.h"
 
-#include "safeguard-dispute-progress-private.h"
+#include "kinds/dispute/safeguard-kind-dispute-private.h"
 #include "safeguard-office-stored-private.h"
 
 #define DANGER "A child is at immediate risk"

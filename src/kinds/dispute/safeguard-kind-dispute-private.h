@@ -1,20 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* What was said at each stage of a dispute, and who needs to act next. The rules decide the stages;
- * this only sorts the record's events into them. */
+/* What other modules may call for a dispute's record. */
 #pragma once
 
 #include <safeguard/safeguard.h>
 
-#include "safeguard-moment-private.h"
-#include "safeguard-history-private.h"
-#include "safeguard-procedure-private.h"
+#include "safeguard-new-date-private.h"
 
-#define SAFEGUARD_FIELD_AGENCY_NAME "agency-name"
-#define SAFEGUARD_FIELD_CHALLENGE "challenge"
-#define SAFEGUARD_FIELD_WANTED "wanted"
-#define SAFEGUARD_FIELD_RESPONSE "response"
-#define SAFEGUARD_FIELD_OUTCOME "outcome"
-#define SAFEGUARD_FIELD_DECISION "decision"
+/* --- safeguard-dispute-log.c */
 
 /* Something that was recorded. */
 typedef struct
@@ -111,9 +103,6 @@ typedef struct
 
 /* "a, b and c", or NULL if there are no @names. (transfer full) */
 char *safeguard_dispute_join_names (const GPtrArray *names);
-/* The texts of @entries, one per line. If there are several, each starts with who and when. NULL if
- * none has a text. (transfer full) */
-char *safeguard_dispute_entries_join (const GArray *entries);
 
 /* What became of the decision that was challenged. The list ends with a NULL id. */
 typedef struct
@@ -128,3 +117,20 @@ const char *safeguard_dispute_read_decision (const char *text);
 /* The subject that the words of @about or the process @kind show, such as "a threshold decision".
  * Returns a static string, or NULL if neither says. Either may be NULL. */
 const char *safeguard_dispute_name_subject (const char *about, const char *kind);
+
+/* --- dispute progress */
+
+/* The date that was agreed for the current stage. (transfer full) (nullable) */
+SafeguardNewDate *safeguard_dispute_find_new_date (const SafeguardDisputeLog *log);
+/* The events that report the risks that are still open, in order. (transfer container) */
+GPtrArray *safeguard_dispute_list_risk_reports (const SafeguardDisputeLog *log);
+
+SafeguardChecklistItem *safeguard_dispute_find_outcome (const SafeguardDisputeLog *log,
+                                                        const SafeguardPlan *plan);
+
+/* --- joint escalations */
+
+/* The set of @events that only repeat an escalation that the other side recorded on the same date.
+ * They may be in any order. (transfer container) */
+GHashTable *safeguard_events_find_joint_escalations (const GPtrArray *events,
+                                                     const SafeguardProcedure *procedure);

@@ -1,10 +1,27 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* What the files of this folder share. No other module includes it. */
 #pragma once
 
-#include "safeguard-dispute-log-private.h"
+#include <safeguard/safeguard.h>
+
 #include "safeguard-dispute-steps-private.h"
+#include "safeguard-kind-dispute-private.h"
 #include "safeguard-worded-item-private.h"
-#include "safeguard-new-date-private.h"
+
+/* --- safeguard-dispute-log.c */
+
+#define SAFEGUARD_FIELD_AGENCY_NAME "agency-name"
+#define SAFEGUARD_FIELD_CHALLENGE "challenge"
+#define SAFEGUARD_FIELD_WANTED "wanted"
+#define SAFEGUARD_FIELD_RESPONSE "response"
+#define SAFEGUARD_FIELD_OUTCOME "outcome"
+#define SAFEGUARD_FIELD_DECISION "decision"
+
+/* The texts of @entries, one per line. If there are several, each starts with who and when. NULL if
+ * none has a text. (transfer full) */
+char *safeguard_dispute_entries_join (const GArray *entries);
+
+/* --- dispute progress */
 
 #define SAFEGUARD_FIELD_RISK_NOT_KNOWN "risk-not-known"
 #define SAFEGUARD_DISPUTE_ITEM_RISK_AFTER_CLOSURE "risk-after-closure"
@@ -29,17 +46,11 @@ void safeguard_dispute_summarise_new_date (const SafeguardDisputeLog *log,
 void safeguard_dispute_ask_about_old_risk (const SafeguardDisputeLog *log, SafeguardPlan *plan);
 void safeguard_dispute_warn_of_early_entry (const SafeguardDisputeLog *log, SafeguardPlan *plan);
 
-/* The date that was agreed for the current stage. (transfer full) (nullable) */
-SafeguardNewDate *safeguard_dispute_find_new_date (const SafeguardDisputeLog *log);
 /* Whether a child is at risk, or someone still has to find that out. */
 gboolean safeguard_dispute_has_open_risk (const SafeguardDisputeLog *log);
-/* The events that report the risks that are still open, in order. (transfer container) */
-GPtrArray *safeguard_dispute_list_risk_reports (const SafeguardDisputeLog *log);
 
 /* These return NULL if there is no such item. The outcome is that of the last stage so far. */
 SafeguardChecklistItem *safeguard_dispute_find_item (const SafeguardPlan *plan, const char *id);
-SafeguardChecklistItem *safeguard_dispute_find_outcome (const SafeguardDisputeLog *log,
-                                                        const SafeguardPlan *plan);
 /* The advice with the id @rule, since the dispute was last raised. */
 SafeguardChecklistItem *safeguard_dispute_find_advice (const SafeguardDisputeLog *log,
                                                        const SafeguardPlan *plan,
