@@ -2,11 +2,11 @@
 /* What the files of this folder share. No other module includes it. */
 #pragma once
 
+#include "kinds/incident/safeguard-kind-incident-private.h"
 #include "safeguard-checklist-item-private.h"
 #include "safeguard-documents-private.h"
 #include "safeguard-next-budget-private.h"
 #include "safeguard-paper-private.h"
-#include "safeguard-rapid-review-private.h"
 #include "safeguard-vote-private.h"
 
 /* --- safeguard-documents.c */

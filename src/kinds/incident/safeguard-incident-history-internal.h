@@ -2,20 +2,14 @@
 /* What the files that read an incident's history share with each other. */
 #pragma once
 
+#include "safeguard-incident-internal.h"
 #include "safeguard-acts-private.h"
 #include "safeguard-case-events-private.h"
 #include "safeguard-case-notes-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-ids-private.h"
 #include "safeguard-imported-private.h"
-#include "safeguard-incident-children-private.h"
-#include "safeguard-incident-history-private.h"
-#include "safeguard-incident-milestones-private.h"
-#include "safeguard-incident-reports-private.h"
-#include "safeguard-incident-state-private.h"
 #include "safeguard-note-review-private.h"
-#include "safeguard-protective-steps-private.h"
-#include "safeguard-review-changes-private.h"
 #include "safeguard-review-terms-private.h"
 #include "safeguard-stored-note-private.h"
 #include "safeguard-text-danger-private.h"

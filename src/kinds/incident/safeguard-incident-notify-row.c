@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Gives an incident's summary its main answer: whether to notify the national panel. */
-#include "safeguard-incident-plan-private.h"
+#include "safeguard-incident-internal.h"
 
-#include "safeguard-feed-notices-private.h"
 #include "safeguard-area-transfer-private.h"
+#include "safeguard-feed-notices-private.h"
 #include "safeguard-layers-place-private.h"
 #include "safeguard-review-checklist-private.h"
 #include "safeguard-review-terms-private.h"

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-unnamed-child-private.h"
+/* Finds entries that describe a child but give no id, in an incident whose other entries do. */
+#include "safeguard-incident-internal.h"
 
-#include "safeguard-incident-children-private.h"
-#include "safeguard-incident-details-private.h"
 #include "safeguard-step-done-private.h"
 
 static constexpr char STEP[] = "identify-child";

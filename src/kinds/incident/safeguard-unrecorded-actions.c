@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-unrecorded-actions-private.h"
+/* Asks about an action to make children safe after a milestone has ended its step. A review does
+ * not show that it was done. The step itself stays ended, so that a new report can make it urgent
+ * again. */
+#include "safeguard-incident-internal.h"
 
 #include "safeguard-area-request-private.h"
 #include "safeguard-entry-order-private.h"
