@@ -2,9 +2,8 @@
 /* Finds each record's team, its last visit, and what has changed since the last working day. */
 #include "safeguard-team-list-private.h"
 
+#include "kinds/concern/safeguard-kind-concern-private.h"
 #include "safeguard-calendar-private.h"
-#include "safeguard-concern-not-checked-private.h"
-#include "safeguard-concern-stages-private.h"
 #include "safeguard-feed-log-private.h"
 #include "safeguard-feed-notices-private.h"
 #include "safeguard-plan-private.h"

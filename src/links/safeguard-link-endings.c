@@ -5,8 +5,9 @@
  * a return home, are tried together. */
 #include "safeguard-links-internal.h"
 
-#include "safeguard-concern-file-private.h"
+#include "kinds/concern/safeguard-kind-concern-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-plan-private.h"
 
 static char *
 name_task (const SafeguardCaseTask *task)

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-concern-acted-private.h"
+/* Finds whether someone had acted on a report before an answer was entered, whatever its date. */
+#include "safeguard-concern-internal.h"
 
 static int
 compare_entered (gconstpointer a, gconstpointer b)

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-concern-affected-private.h"
-
-#include "safeguard-concern-searches-private.h"
+/* Finds the worries that an answer must look at.
+ *
+ * Most answers on a form change nothing, and trying each on every worry would take quadratic time.
+ * The search must find every worry that apply_answer() could change or give a notice about. */
+#include "safeguard-concern-internal.h"
 
 static gboolean
 may_change (SafeguardConcernFile *file,

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Works out the child's age on any date. */
-#include "safeguard-concern-wrong-ages-private.h"
+#include "safeguard-concern-internal.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-unused-events-private.h"
 #include "safeguard-whole-number-private.h"

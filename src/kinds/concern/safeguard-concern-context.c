@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Fills in the parts of advice and notices that depend on the area or on the child's history. */
-#include "safeguard-concern-items-private.h"
+#include "safeguard-concern-internal.h"
 
 #include "safeguard-escalation-private.h"
 

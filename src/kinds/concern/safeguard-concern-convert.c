@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Converts the file that the command `assess` reads. */
-#include "safeguard-concern-events-private.h"
+#include "safeguard-concern-internal.h"
 
 #include <string.h>
 

@@ -3,10 +3,9 @@
 /* A journey can cover only some types of activity, as a census does. It cannot show whether other
  * work was done, so that work is left out. The caseload's rules for missing data say which
  * assessments, conferences, reviews and visits it does show. */
-#include "safeguard-concern-coverage-private.h"
+#include "safeguard-concern-internal.h"
 
 #include "safeguard-case-gather-private.h"
-#include "safeguard-concern-strands-private.h"
 
 #define KNOWS(what) (1u << SAFEGUARD_CASE_KNOWS_##what)
 

@@ -1,14 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Finds the steps of a concern whose dates may be typos. A case can go through the same steps more
  * than once, so an early date is reported only if it was entered after the timescale's start. */
-#include "safeguard-concern-file-private.h"
-#include "safeguard-concern-events-private.h"
+#include "safeguard-concern-internal.h"
 
 #include "safeguard-clock-findings-private.h"
 #include "safeguard-clock-private.h"
-#include "safeguard-result-private.h"
-#include "safeguard-concern-note-dates-private.h"
 #include "safeguard-finding-message-private.h"
+#include "safeguard-result-private.h"
 
 /* For each event, the earliest date of that event and those entered after it. (transfer full) */
 static SafeguardDayNumber *

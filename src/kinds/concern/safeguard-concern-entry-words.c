@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-concern-entry-words-private.h"
+/* Puts an entry in a concern into words: its name, and what it decided. It never gives typed text.
+ */
+#include "safeguard-concern-internal.h"
 
 #include <string.h>
 
-#include "safeguard-concern-events-private.h"
-#include "safeguard-concern-observed-private.h"
 #include "safeguard-note-review-private.h"
 #include "safeguard-plain-notes-private.h"
 #include "safeguard-step-wording-private.h"

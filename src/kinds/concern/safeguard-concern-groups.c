@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-concern-groups-private.h"
-
-#include "safeguard-concern-acted-private.h"
-#include "safeguard-concern-follow-up-private.h"
-#include "safeguard-concern-searches-private.h"
+/* Groups the worries that every later answer treats alike, so that a form is applied once
+ * to each group, however many reports are open.
+ *
+ * A group's first worry is its leader, and takes the answers for all. The members share one set of
+ * facts, and get the rest from the leader when they leave. So a worry must leave its group before
+ * anything happens to it alone. Every member is steady: see safeguard_casework_is_steady(). */
+#include "safeguard-concern-internal.h"
 
 /* Grouping starts once answers have visited worries MIN_VISITS times, plus VISITS_PER_WORRY for
  * each worry. */

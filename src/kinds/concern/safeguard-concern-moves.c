@@ -1,10 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Applies each earlier council's rules to its own part of a transferred concern. */
-#include "safeguard-concern-file-private.h"
-#include "safeguard-concern-moves-private.h"
+#include "safeguard-concern-internal.h"
 
 #include "safeguard-clock-private.h"
-#include "safeguard-concern-events-private.h"
 #include "safeguard-step-wording-private.h"
 #include "safeguard-worded-item-private.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-concern-note-dates-private.h"
+/* A note that is dated after the response to it, usually because its date was left empty. */
+#include "safeguard-concern-internal.h"
 
-#include "safeguard-concern-events-private.h"
 #include "safeguard-history-steal-private.h"
 #include "safeguard-note-review-private.h"
 #include "safeguard-plain-notes-private.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The reviews of a concern's notes. */
-#include "safeguard-concern-file-private.h"
+#include "safeguard-concern-internal.h"
 #include "safeguard-case-events-private.h"
 #include "safeguard-combined-notes-private.h"
 #include "safeguard-note-review-private.h"

@@ -1,14 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The event `observed`: the indicators that someone has seen. */
-#include "safeguard-concern-events-private.h"
-#include "safeguard-concern-file-private.h"
-#include "safeguard-concern-observed-private.h"
+#include "safeguard-concern-internal.h"
 
 #include "safeguard-choice-topics-private.h"
 #include "safeguard-hint-private.h"
 #include "safeguard-whole-number-private.h"
 #include "safeguard-worded-item-private.h"
-#include "safeguard-concern-moves-private.h"
 
 #define TITLE "Record what you have seen"
 #define INDICATORS "indicators"

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The steps that indicators, patterns and low judgements ask for. Each is a report with one step.
  */
-#include "safeguard-concern-file-private.h"
-#include "safeguard-concern-moves-private.h"
+#include "safeguard-concern-internal.h"
 #include "safeguard-concern-steps-private.h"
 #include "safeguard-lazy-table-private.h"
 #include "safeguard-step-wording-private.h"

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The questions of the short form. */
-#include "safeguard-concern-observed-private.h"
+#include "safeguard-concern-internal.h"
 
-#include "safeguard-concern-events-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-result-private.h"
 

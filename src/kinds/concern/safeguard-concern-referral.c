@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The event `referral-details`: consent and the family's strengths. */
-#include "safeguard-concern-observed-private.h"
+#include "safeguard-concern-internal.h"
 
 SafeguardFields *
 safeguard_referral_details_describe (void)

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Describes a concern as a council's returns would. They count every assessment and conference that
  * took place, including those that no task asked for. */
-#include "safeguard-concern-strands-private.h"
+#include "safeguard-case-row-private.h"
+#include "safeguard-kind-concern-private.h"
 
 /* An assessment or enquiry whose outcome has not been read yet. */
 typedef struct

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* What follows from a "no" to both danger and signs of harm. A later note or sign puts those
  * answers out of date, so they are judged against the whole record and not entry by entry. */
-#include "safeguard-concern-ruled-out-private.h"
+#include "safeguard-concern-internal.h"
 
 static gboolean
 is_listed (const SafeguardConcernFile *file, const char *list, const char *id)

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-concern-searches-private.h"
-
-#include "safeguard-concern-groups-private.h"
+/* Finds the worries that pass a test, without testing every worry again for each entry.
+ *
+ * A search remembers the worries that failed. It tests one again only after that worry has changed
+ * or a task has been resumed. So nothing else may turn a failure into a pass. */
+#include "safeguard-concern-internal.h"
 
 #include <string.h>
 

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Says where a case is: its open stages, and when each began. */
-#include "safeguard-concern-stages-private.h"
+#include "safeguard-concern-internal.h"
 
 #include "safeguard-area-request-private.h"
-#include "safeguard-concern-entry-words-private.h"
 #include "safeguard-pack-fields-private.h"
 #include "safeguard-worded-item-private.h"
 

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-concern-strands-private.h"
+/* A concern's stages, grouped into the episodes that journeys and councils' returns have. An
+ * episode is called a strand, like the field that names one. */
+#include "safeguard-kind-concern-private.h"
 
 #include "safeguard-imported-private.h"
 

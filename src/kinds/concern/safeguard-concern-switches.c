@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-concern-switches-private.h"
-
-#include "safeguard-concern-file-private.h"
+/* Limits the entries that switch an answer from "no" to "unknown". Each switch can end and start a
+ * task for every open report, so no evaluation can keep its time in proportion to their number. */
+#include "safeguard-concern-internal.h"
 
 #define MAX_SWITCHES 1000
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-concern-withdrawn-private.h"
+/* A record that was started for a note which has been withdrawn, such as one on the wrong pupil. */
+#include "safeguard-concern-internal.h"
 
-#include "safeguard-concern-file-private.h"
 #include "safeguard-history-index-private.h"
 #include "safeguard-note-review-private.h"
 #include "safeguard-plain-notes-private.h"

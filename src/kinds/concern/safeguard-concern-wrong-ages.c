@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Finds the ages that cannot be the child's, such as a parent's. Using one would end the child's
  * work. */
-#include "safeguard-concern-wrong-ages-private.h"
+#include "safeguard-concern-internal.h"
 #include "safeguard-imported-private.h"
 #include "safeguard-placeholder-dates-private.h"
 

@@ -2,13 +2,14 @@
 /* Converts what a subject handle was given to a temporary record. */
 #include "safeguard-handles-private.h"
 
+#include "kinds/concern/safeguard-kind-concern-private.h"
 #include "safeguard-acts-private.h"
 #include "safeguard-area-import-private.h"
 #include "safeguard-case-file-private.h"
+#include "safeguard-checklist-item-private.h"
 #include "safeguard-concern-endings-private.h"
-#include "safeguard-concern-events-private.h"
-#include "safeguard-concern-file-private.h"
 #include "safeguard-patterns-private.h"
+#include "safeguard-policy-casework-private.h"
 #include "safeguard-readings-private.h"
 #include "safeguard-unreadable-events-private.h"
 

@@ -4,7 +4,9 @@
 
 #include <string.h>
 
+#include "safeguard-area-record-private.h"
 #include "safeguard-at-once-private.h"
+#include "safeguard-checklist-item-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-finding-private.h"
 #include "safeguard-json-private.h"

@@ -2,7 +2,7 @@
 /* What other modules may call to show a concern as a journey. */
 #pragma once
 
-#include "safeguard-concern-strands-private.h"
+#include "kinds/concern/safeguard-kind-concern-private.h"
 
 /* The latest police protection or emergency protection order. Its date is an expiry, not a deadline
  * for anyone. */

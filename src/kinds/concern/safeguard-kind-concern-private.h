@@ -1,16 +1,34 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* What other modules may call for a concern's record. */
 #pragma once
 
-#include "safeguard-area-transfer-private.h"
 #include "safeguard-casework-private.h"
 #include "safeguard-common-state-private.h"
+#include "safeguard-journey-steps-private.h"
 #include "safeguard-listing-private.h"
-#include "safeguard-concern-observed-private.h"
-#include "safeguard-level-ruling-private.h"
-#include "safeguard-plan-private.h"
-#include "safeguard-policy-casework-private.h"
 #include "safeguard-report-answer-private.h"
-#include "safeguard-result-private.h"
+#include "safeguard-topics-private.h"
+
+/* --- safeguard-concern-observed.c */
+
+/* One dated indicator, or one pattern that the record shows. Every member is borrowed. */
+typedef struct
+{
+  SafeguardEntry entry; /* for a pattern, the entry that completed it */
+  const char *id, *says;
+  SafeguardGrade grade; /* NONE for a pattern that only asks for a review */
+  GListModel *citations;
+  const SafeguardTopicRow *row; /* NULL for a pattern */
+  gboolean needs_review;
+} SafeguardObservation;
+
+/* --- safeguard-concern-observed.c */
+
+/* The indicators in the order of entry, then the patterns. @result owns it. Never NULL.
+ * (element-type SafeguardObservation) */
+GArray *safeguard_observed_peek (SafeguardResult *result);
+
+/* --- safeguard-concern-file.c */
 
 /* A concern's events as the casework engine reads them, and what it made of them. */
 
@@ -68,12 +86,6 @@ struct _SafeguardWorry
   gboolean is_pooled;
   gboolean is_parked; /* it is pooled, but the last of its group stands for it in the pool */
 };
-
-typedef struct
-{
-  SafeguardDayNumber given; /* the date of the entry */
-  SafeguardDayNumber born;  /* the latest date that it allows */
-} SafeguardBirth;
 
 typedef struct _SafeguardWorrySearch SafeguardWorrySearch;
 
@@ -157,20 +169,10 @@ safeguard_concern_peek_file (SafeguardResult *result)
   return result->kind == &safeguard_kind_concern ? safeguard_concern_state (result)->file : NULL;
 }
 
-void safeguard_concern_file_free (SafeguardConcernFile *self);
-void safeguard_moves_free (SafeguardMoves *self);
-
 static inline gboolean
 safeguard_worry_is (const SafeguardWorry *self, SafeguardReportFlags flags)
 {
   return (self->report.meaning.flags & flags) != 0;
-}
-
-/* The flag that a worry gets when an answer revises it, or 0. */
-static inline SafeguardReportFlags
-safeguard_worry_get_holder (const SafeguardWorry *self)
-{
-  return self->details.is_referred ? SAFEGUARD_REPORT_WITH_SOCIAL_CARE : 0;
 }
 
 static inline const char *
@@ -184,41 +186,18 @@ safeguard_case_entry_get_id (const SafeguardCaseEntry *entry)
        fact < safeguard_vocabulary_get_n_facts (safeguard_facts_get_vocabulary (facts));           \
        fact = safeguard_facts_find_known (facts, fact + 1))
 
-/* --- safeguard-concern-file.c */
-
-/* Follows the result's history, and attaches the file to it. */
-void safeguard_concern_file_read (SafeguardResult *result, SafeguardThresholds *thresholds);
-
 /* --- safeguard-concern-facts.c. A fact may be SAFEGUARD_NO_FACT, and @facts may be NULL. */
 
 SafeguardTruth safeguard_concern_get_truth (const SafeguardFacts *facts, int fact);
-void safeguard_concern_set_truth (SafeguardFacts *facts, int fact, SafeguardTruth truth);
-void safeguard_concern_copy_fact (SafeguardFacts *to, const SafeguardFacts *from, guint fact);
-/* Copies everything but the answers "no", and how a sign ended. */
-void safeguard_concern_add_signs (const SafeguardConcernFile *file,
-                                  SafeguardFacts *to,
-                                  const SafeguardFacts *from);
 /* Whether @fact says how a sign ended, as a hospital visit does. */
 gboolean safeguard_concern_is_outcome (const SafeguardConcernFile *file, guint fact);
-void safeguard_concern_read_facts (SafeguardConcernFile *file, SafeguardConcernEntry *entry);
-/* What the entry meant to the council that entered it. (transfer full) */
-SafeguardFacts *safeguard_concern_read_old_facts (SafeguardConcernFile *file,
-                                                  SafeguardConcernEntry *entry);
 /* The role in a field of @event, or NULL. */
 const char *safeguard_concern_read_role (const SafeguardConcernFile *file,
                                          SafeguardEvent *event,
                                          const char *field);
 
-/* --- safeguard-concern-reasons.c */
-
-/* Drops the check on each reason whose harm the record already has. Call it after the entries have
- * been read. */
-void safeguard_concern_find_known_reasons (SafeguardConcernFile *file);
-
 /* --- safeguard-concern-ages.c */
 
-/* (transfer full) (element-type SafeguardBirth) */
-GArray *safeguard_concern_list_births (SafeguardConcernFile *file);
 /* The youngest that the child can be on @day, or -1. */
 int safeguard_concern_find_age (SafeguardDayNumber day, gpointer file);
 /* The same, going by @event alone. If that gives an age, @entered is set to when it was entered. */
@@ -226,133 +205,123 @@ int safeguard_concern_read_age (const SafeguardConcernFile *file,
                                 SafeguardEvent *event,
                                 SafeguardDayNumber day,
                                 guint *entered);
-void safeguard_concern_add_birthdays (SafeguardResult *result, GArray *times);
-gboolean
-safeguard_concern_check_birth (SafeguardEvent *event, SafeguardDayNumber today, GError **error);
-
-/* --- safeguard-concern-reports.c */
-
-void
-safeguard_concern_report (SafeguardCasework *casework, SafeguardCaseEntry *entry, gpointer file);
-/* The caller fills in its details, and then adds it to the file or frees it. */
-SafeguardWorry *safeguard_worry_new (SafeguardConcernFile *file,
-                                     SafeguardConcernEntry *entry,
-                                     SafeguardReportFlags flags);
-void safeguard_worry_add (SafeguardConcernFile *file, SafeguardWorry *worry);
-void safeguard_worry_revise (SafeguardConcernFile *file,
-                             SafeguardWorry *worry,
-                             SafeguardReportFlags add,
-                             gboolean is_news);
-/* What @worry would mean if an answer revised it now. */
-SafeguardReportMeaning safeguard_worry_read_again (SafeguardConcernFile *file,
-                                                   const SafeguardWorry *worry);
-/* The severity of its worst sign. */
-SafeguardSeverity safeguard_worry_rate_signs (const SafeguardWorry *worry);
-void safeguard_worry_add_observation (SafeguardWorry *worry, const SafeguardObservation *seen);
-/* Reports @match, a pattern that has a response. */
-void safeguard_concern_report_pattern (SafeguardConcernFile *file,
-                                       SafeguardConcernEntry *entry,
-                                       const SafeguardObservation *match);
-void safeguard_worry_free (gpointer worry);
-/* The first answer to one fact alone. The file owns it. */
-const SafeguardFirstAnswer *
-safeguard_concern_answer_fact (SafeguardConcernFile *file, guint fact, int age);
-/* Adds the lasting facts that were entered by @entered. */
-void safeguard_concern_add_lasting (const SafeguardConcernFile *file,
-                                    SafeguardFacts *facts,
-                                    guint entered);
 
 /* --- safeguard-concern-answers.c */
 
-/* Applies what @entry says about the earlier reports. */
-void safeguard_concern_apply_answers (SafeguardConcernFile *file, SafeguardConcernEntry *entry);
-/* Has @worry revised once the entry's answers have been applied, in the order of their @number. */
-void safeguard_worry_mark_changed (SafeguardConcernFile *file, SafeguardWorry *worry, guint number);
-/* Whether its `by` names someone outside the family. */
-gboolean safeguard_concern_entry_is_by_outsider (const SafeguardConcernFile *file,
-                                                 const SafeguardConcernEntry *entry);
-/* Whether it says that nothing has happened again. */
-gboolean safeguard_concern_entry_denies_repeat (const SafeguardConcernEntry *entry);
-/* Whether it has a sign, or is a note whose writer has not said that it is routine. */
-gboolean safeguard_concern_entry_may_report (const SafeguardConcernFile *file,
-                                             const SafeguardConcernEntry *entry);
-/* Whether it has a sign that is neither a lasting fact nor sent again. */
-gboolean safeguard_concern_entry_has_new_sign (const SafeguardConcernFile *file,
-                                               const SafeguardConcernEntry *entry);
-/* Takes out of a new worry what its entry only sends again. */
-void safeguard_worry_remove_resent (SafeguardConcernFile *file, SafeguardWorry *worry);
-/* Remembers a new worry, in case a later entry says that it had not happened again. */
-void safeguard_worry_note_repeat (SafeguardConcernFile *file, SafeguardWorry *worry);
 /* Whether the worry, or its note, has the sign that the outcome @fact is about. */
 gboolean
 safeguard_worry_awaits (const SafeguardConcernFile *file, const SafeguardWorry *worry, guint fact);
-/* Gives social care the reports that were sent to it, and that it has not answered. */
-void safeguard_concern_take_over (SafeguardConcernFile *file);
-
-/* --- safeguard-concern-decisions.c */
-
-/* Whether @text, the value of `approved-by`, names someone who could have approved a decision. */
-gboolean safeguard_concern_is_approver (const SafeguardConcernFile *file, const char *text);
-/* Tells the engine which reports @entry is about. */
-void safeguard_concern_read_decision (SafeguardConcernFile *file, SafeguardConcernEntry *entry);
-
-/* --- safeguard-concern-notes.c */
-
-/* Makes a note as serious as what it adds to an open case. */
-void safeguard_concern_read_open_case_note (SafeguardConcernFile *file,
-                                            SafeguardConcernEntry *entry);
-void safeguard_concern_review_note (SafeguardConcernFile *file, SafeguardConcernEntry *entry);
-/* Choosing indicators for a note counts as reviewing it. */
-void safeguard_worry_class_note (SafeguardWorry *worry);
-/* Finds the notes that were entered next to indicators, as one form. */
-void safeguard_concern_pair_notes (SafeguardConcernFile *file);
-/* Applies the indicators in @entry to the note that it names, if any. */
-void safeguard_concern_class_note (SafeguardConcernFile *file, const SafeguardConcernEntry *entry);
-gboolean safeguard_worry_is_unchecked (const SafeguardWorry *worry);
-void safeguard_worry_end_noted_fact (SafeguardConcernFile *file, SafeguardWorry *worry, int fact);
-gboolean safeguard_concern_needs_review (SafeguardResult *result);
-void safeguard_concern_add_review_steps (SafeguardResult *result, GPtrArray *out);
-
-/* --- safeguard-concern-prompts.c */
-
-/* Adds the steps that the entry's indicators and patterns ask for. */
-void safeguard_concern_add_prompts (SafeguardConcernFile *file, SafeguardConcernEntry *entry);
-void safeguard_concern_challenge_judgement (SafeguardConcernFile *file,
-                                            SafeguardConcernEntry *entry,
-                                            SafeguardGrade grade,
-                                            SafeguardJudgement *judgement);
-
-/* --- safeguard-concern-patterns.c */
-
-/* Appends to safeguard_observed_peek(). */
-void safeguard_concern_find_patterns (SafeguardConcernFile *file);
 
 /* --- safeguard-concern-assess.c */
 
-/* Gives the result its part, and sets the file's `current`. */
-void safeguard_concern_assess (SafeguardConcernFile *file);
 gboolean safeguard_concern_shows_clock (const SafeguardCaseTask *task);
-gboolean safeguard_worry_is_current (const SafeguardConcernFile *file, const SafeguardWorry *worry);
 
 /* --- safeguard-concern-wording.c */
 
 /* What was reported, in a few words. (transfer full) */
 char *safeguard_worry_describe (const SafeguardConcernFile *file, const SafeguardWorry *worry);
 
-/* --- safeguard-concern-unused.c */
-
-/* Whether @step is advice, or was a step in an earlier version. */
-gboolean safeguard_concern_is_advice (const SafeguardConcernFile *file, const char *step);
-void safeguard_concern_warn_of_unused (SafeguardConcernFile *file);
-
 /* --- the kind's functions */
 
-void safeguard_concern_propose (const SafeguardContext *context,
-                                SafeguardResult *result,
-                                SafeguardPlan *plan);
-void safeguard_concern_add_tables (const SafeguardContext *context,
-                                   SafeguardResult *result,
-                                   GPtrArray *out);
 /* (transfer full) */
 SafeguardListing *safeguard_concern_make_chronology (SafeguardResult *result);
-void safeguard_concern_add_times (SafeguardResult *result, GArray *times);
+
+/* --- safeguard-concern-entry-words.c */
+
+/* The name that the choice in @field had when it was made, or NULL if @event does not store it. A
+ * level's number can mean something else in another council, or under later rules. */
+const char *safeguard_concern_peek_chosen_name (SafeguardEvent *event, const char *field);
+
+/* --- safeguard-concern-events.c */
+
+/* Whether this is a journey's event that the thresholds do not accept. */
+gboolean safeguard_concern_owns_event (SafeguardThresholds *thresholds, const char *type);
+
+/* --- safeguard-concern-form.c */
+
+/* Writes the member "form", which is null unless @result is the result of a concern. */
+void safeguard_concern_form_write (SafeguardResult *result, SafeguardJson *json);
+
+/* --- safeguard-concern-not-checked.c */
+
+/* Plain phrases, such as "core groups". They depend on the source, and not on the child's tasks.
+ * Returns NULL if there are none, or if @result is not a concern's. (transfer full) */
+GStrv safeguard_concern_list_not_checked (SafeguardResult *result);
+/* How many of the child's tasks would be open now, but cannot be checked. It is 0 if @result is not
+ * a concern's. */
+guint safeguard_concern_count_unchecked_tasks (SafeguardResult *result);
+
+/* --- safeguard-concern-stages.c */
+
+/* The table "stages". (transfer full) */
+SafeguardListing *safeguard_concern_make_stages (SafeguardResult *result);
+/* The date of the last visit that the summary gives, or 0. */
+SafeguardDayNumber safeguard_concern_find_last_visit (SafeguardResult *result);
+
+/* --- safeguard-concern-strands.c */
+
+#define SAFEGUARD_TIMESCALE_MOVED_IN "transfer-in-conference"
+
+typedef enum
+{
+  SAFEGUARD_STRAND_CONTACT,
+  SAFEGUARD_STRAND_EARLY_HELP,
+  SAFEGUARD_STRAND_PRIVATE_FOSTERING,
+  SAFEGUARD_STRAND_MOVED_IN,
+  SAFEGUARD_STRAND_REFERRAL, /* lasts until the case closes. It and the next four keep a case open
+                              */
+  SAFEGUARD_STRAND_NEED_PLAN,
+  SAFEGUARD_STRAND_ENQUIRY, /* lasts until its conference */
+  SAFEGUARD_STRAND_PLAN,
+  SAFEGUARD_STRAND_CARE,
+  SAFEGUARD_STRAND_PLACEMENT,
+  SAFEGUARD_STRAND_POLICE_PROTECTION,
+  SAFEGUARD_STRAND_PROTECTION_ORDER,
+  SAFEGUARD_STRAND_N,
+} SafeguardStrandKind;
+
+typedef struct
+{
+  SafeguardStrandKind kind;
+  char *label;
+  guint16 number; /* among those of its kind, from 1 */
+  const SafeguardCaseEntry *entry, *ended_by;
+  SafeguardDayNumber from, to;       /* @to is 0 while it is open */
+  SafeguardDayNumber assessed;       /* referral: when the first assessment was over, or 0 */
+  gboolean in_need;                  /* referral: the child was already in need */
+  const SafeguardCasePeriod *period; /* referral: the last stage that its entry opened, or NULL */
+} SafeguardStrand;
+
+typedef struct
+{
+  const SafeguardCasework *casework;
+  GPtrArray *all; /* of SafeguardStrand, in the order in which they began */
+  SafeguardStrand *latest[SAFEGUARD_STRAND_N];
+  GHashTable *by_period;
+  SafeguardStrand **referrals;    /* the one for the entry at each position, or NULL */
+  const SafeguardCaseEntry *away; /* the move to another area, unless the child has come back */
+} SafeguardStrands;
+
+/* @is_partial means that the record covers only part of the case, so a closure that names its
+ * referral is believed even if the end of some work is missing. */
+SafeguardStrands *safeguard_strands_new (const SafeguardCasework *casework, gboolean is_partial);
+void safeguard_strands_free (SafeguardStrands *self);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardStrands, safeguard_strands_free)
+
+/* The latest strand of @kind if it is open, and otherwise NULL. */
+SafeguardStrand *safeguard_strands_find_open (const SafeguardStrands *self,
+                                              SafeguardStrandKind kind);
+/* "Child protection plan" */
+const char *safeguard_strand_kind_get_name (SafeguardStrandKind kind);
+
+/* These two accept NULL for the entry. */
+SafeguardStep safeguard_case_entry_get_step (const SafeguardCaseEntry *entry);
+const char *safeguard_case_entry_get_field (const SafeguardCaseEntry *entry, const char *name);
+/* The earliest open task of a step, or NULL. */
+const SafeguardCaseTask *safeguard_casework_find_open (const SafeguardCasework *casework,
+                                                       const char *step);
+
+/* --- safeguard-concern-rows.c */
+
+/* The case as a council's returns would have it. (transfer full) (element-type SafeguardCaseRow) */
+GArray *safeguard_strands_list_rows (const SafeguardStrands *self);
