@@ -2,9 +2,9 @@
 /* Finds what a row does in a day's work, from its kind of record and defaults/row-order.yaml. */
 #include "safeguard-rows-private.h"
 
+#include "casework/safeguard-casework-private.h"
 #include "safeguard-area-import-private.h"
 #include "safeguard-area-private.h"
-#include "safeguard-casework-rules-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-policy-casework-private.h"
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Lets a pack add to a list or to advice, and so keep whatever the lower layers have. */
-#include "safeguard-casework-additions-private.h"
+#include "safeguard-casework-internal.h"
 
 /* What @value adds, or NULL. A field or a piece of advice can also have the id "add". */
 static const SafeguardNode *

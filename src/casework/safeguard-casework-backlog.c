@@ -2,7 +2,7 @@
 /* Rules out a queue's older open tasks, its backlog, by testing one sample of each kind. Trying
  * each task against each entry would take quadratic time in a record where tasks are never
  * finished. */
-#include "safeguard-casework-private.h"
+#include "safeguard-casework-internal.h"
 
 /* The latest tasks are the likeliest to end, so they are always tried one by one. */
 #define N_RECENT 3

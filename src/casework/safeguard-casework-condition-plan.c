@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Works out how to test each list of conditions. Terms nest lists deeply, but most of their parts
  * are words, stages and states, which are bits that can be tested together. */
-#include "safeguard-casework-rules-private.h"
+#include "safeguard-casework-internal.h"
 
 #include <string.h>
 

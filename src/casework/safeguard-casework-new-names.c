@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Keeps the meaning of an older pack's own names, after the default rules have begun to use them.
  */
-#include "safeguard-casework-rules-private.h"
+#include "safeguard-casework-internal.h"
 
 #include <string.h>
 

@@ -3,7 +3,7 @@
 
 /* A date's entries keep the order in which they were entered, unless given times show another. A
  * report never moves earlier, because an entry that was made without it could then answer it. */
-#include "safeguard-casework-private.h"
+#include "safeguard-casework-internal.h"
 
 typedef struct
 {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Brings back tasks that ended without being done. */
-#include "safeguard-casework-private.h"
+#include "safeguard-casework-internal.h"
 
 void
 safeguard_casework_resume_task (SafeguardCasework *self, SafeguardCaseTask *task)

@@ -3,7 +3,7 @@
  *
  * Such a revision starts no task. But it can end a task whose rule uses `revised`, and it chooses
  * each open task's step and urgency again. */
-#include "safeguard-casework-private.h"
+#include "safeguard-casework-internal.h"
 
 /* Whether a condition will hold for any later entry, while the report's meaning stays the same. */
 typedef enum

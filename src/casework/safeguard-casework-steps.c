@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Compiles a step of the casework rules, together with its timescale. */
-#include "safeguard-casework-rules-private.h"
-#include "safeguard-casework-additions-private.h"
+#include "safeguard-casework-internal.h"
 #include "safeguard-concern-steps-private.h"
 #include "safeguard-pack-private.h"
 #include "safeguard-step-wording-private.h"

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* When a warning against telling the family applies, ends and returns. */
-#include "safeguard-casework-private.h"
+#include "safeguard-casework-internal.h"
 
 /* A step down is often entered as a closure, followed within this time by the start of other help.
  */

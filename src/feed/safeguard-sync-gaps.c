@@ -4,8 +4,8 @@
 
 #include <string.h>
 
+#include "casework/safeguard-casework-private.h"
 #include "safeguard-area-private.h"
-#include "safeguard-casework-private.h"
 #include "safeguard-event-draft-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-policy-casework-private.h"

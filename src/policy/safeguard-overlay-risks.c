@@ -2,7 +2,7 @@
 /* Finds the national casework rules that packs drop, and their timescales that reopen cases. */
 #include "safeguard-overlay-risks-private.h"
 
-#include "safeguard-casework-additions-private.h"
+#include "casework/safeguard-casework-private.h"
 #include "safeguard-national-rules-private.h"
 #include "safeguard-node-remedy-private.h"
 #include "safeguard-overlay-check-private.h"

@@ -3,7 +3,7 @@
  * read. */
 #include "safeguard-policy-diff-private.h"
 
-#include "safeguard-casework-additions-private.h"
+#include "casework/safeguard-casework-private.h"
 #include "safeguard-compare-private.h"
 #include "safeguard-policy-casework-private.h"
 

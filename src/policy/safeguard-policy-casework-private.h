@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "safeguard-casework-rules-private.h"
+#include "casework/safeguard-casework-private.h"
 #include "safeguard-thresholds-private.h"
 
 /* The rules for a child's case under @thresholds, which own them. They are compiled on first use.

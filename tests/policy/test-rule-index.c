@@ -3,7 +3,7 @@
 #include <glib/gstdio.h>
 #include <string.h>
 
-#include "safeguard-casework-private.h"
+#include "casework/safeguard-casework-private.h"
 #include "safeguard-policy-casework-private.h"
 #include "safeguard-releases-private.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-withdrawn-fields-private.h"
 
-#include "safeguard-casework-private.h"
+#include "casework/safeguard-casework-private.h"
 #include "safeguard-erasure-private.h"
 #include "safeguard-history-index-private.h"
 #include "safeguard-note-review-private.h"

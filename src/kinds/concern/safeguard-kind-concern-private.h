@@ -2,7 +2,8 @@
 /* What other modules may call for a concern's record. */
 #pragma once
 
-#include "safeguard-casework-private.h"
+#include "casework/safeguard-casework-private.h"
+#include "safeguard-clock-private.h"
 #include "safeguard-common-state-private.h"
 #include "safeguard-journey-steps-private.h"
 #include "safeguard-listing-private.h"
