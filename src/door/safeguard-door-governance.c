@@ -6,10 +6,9 @@
 #include "safeguard-meeting-private.h"
 #include "safeguard-record-private.h"
 #include "safeguard-request-keys-private.h"
-#include "safeguard-simple-file-private.h"
+#include "kinds/common/safeguard-simple-file-private.h"
 #include "safeguard-vote-private.h"
 #include "safeguard-result-private.h"
-#include "safeguard-vote-event-private.h"
 
 /* --- the record */
 

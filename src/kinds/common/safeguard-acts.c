@@ -1,21 +1,19 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The events that disputes and incidents share: the acts of a procedure. */
 #include "safeguard-acts-private.h"
+#include "safeguard-entry-names-private.h"
+#include "safeguard-simple-file-private.h"
 
 #include <string.h>
 
 #include "safeguard-actions-private.h"
 #include "safeguard-area-import-private.h"
 #include "safeguard-event-fields-private.h"
-#include "safeguard-listed-agencies-private.h"
 #include "safeguard-next-step-private.h"
 #include "safeguard-plain-notes-private.h"
-#include "safeguard-simple-file-private.h"
+#include "safeguard-planned-acts-private.h"
 #include "safeguard-stage-private.h"
 #include "safeguard-typed-entries-private.h"
-#include "safeguard-new-date-private.h"
-#include "safeguard-stray-names-private.h"
-#include "safeguard-acts-form-private.h"
-#include "safeguard-planned-acts-private.h"
 
 /* --- fields */
 

@@ -1,17 +1,14 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-case-events-private.h"
+/* The events that concerns and incidents share. They fill in any SafeguardCase. */
+#include "safeguard-common-internal.h"
+#include "safeguard-stored-note-private.h"
 
 #include <string.h>
 
-#include "safeguard-case-notes-private.h"
-#include "safeguard-case-parts-private.h"
-#include "safeguard-common-state-private.h"
-#include "safeguard-note-review-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-result-private.h"
-#include "safeguard-stored-note-private.h"
-#include "safeguard-unused-events-private.h"
 #include "safeguard-text-reading-private.h"
+#include "safeguard-unused-events-private.h"
 
 gboolean
 safeguard_is_case_event (const char *type)

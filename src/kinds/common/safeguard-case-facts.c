@@ -1,17 +1,16 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Gives the event `facts` its fields, and applies its answers to a concern or an incident. */
-#include "safeguard-case-facts-private.h"
+#include "safeguard-common-internal.h"
+#include "safeguard-stored-note-private.h"
 
 #include <string.h>
 
-#include "safeguard-case-parts-private.h"
 #include "safeguard-hint-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-record-choices-private.h"
 #include "safeguard-reporter-private.h"
 #include "safeguard-result-private.h"
-#include "safeguard-text-danger-private.h"
 #include "safeguard-whole-number-private.h"
 
 #define TITLE "Record what is known"

@@ -1,20 +1,16 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Combines the notes of a record with their reviews. A rejection applies only to the note that was
  * reviewed, so it can never hide what another note says. */
-#include "safeguard-combined-notes-private.h"
-#include "safeguard-case-notes-private.h"
+#include "safeguard-common-internal.h"
+#include "safeguard-stored-note-private.h"
 
 #include <string.h>
 
-#include "safeguard-common-state-private.h"
 #include "safeguard-concern-private.h"
-#include "safeguard-note-review-private.h"
+#include "safeguard-free-text-private.h"
 #include "safeguard-result-private.h"
-#include "safeguard-stored-note-private.h"
-#include "safeguard-text-danger-private.h"
 #include "safeguard-text-reading-private.h"
 #include "safeguard-words-other-child-private.h"
-#include "safeguard-free-text-private.h"
 
 typedef struct
 {

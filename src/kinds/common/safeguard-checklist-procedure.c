@@ -2,10 +2,10 @@
 /* The checklist of any procedure, from its stages, acts and timescales. */
 #include "safeguard-checklist-item-private.h"
 
+#include "safeguard-common-internal.h"
 #include "safeguard-act-keys-private.h"
 #include "safeguard-acts-private.h"
 #include "safeguard-clock-private.h"
-#include "safeguard-record-milestones-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-side-stage-private.h"
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Combines several notes into one, and lists the facts that still need to be confirmed. */
-#include "safeguard-combined-notes-private.h"
-#include "safeguard-note-review-private.h"
+#include "safeguard-common-internal.h"
 #include "safeguard-stored-note-private.h"
 
 static void

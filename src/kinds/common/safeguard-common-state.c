@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-common-state-private.h"
+/* What the code in this folder works out about a result, whatever its kind. */
+#include "safeguard-common-internal.h"
 
 void
 safeguard_common_state_clear (gpointer state)

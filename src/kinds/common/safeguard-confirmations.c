@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-confirmations-private.h"
+/* Facts that were confirmed from a note that has since been retracted or corrected. They still
+ * count, because the note may only have been entered again, and a task asks if they are true. */
+#include "safeguard-common-internal.h"
+#include "safeguard-stored-note-private.h"
 
-#include "safeguard-case-facts-private.h"
-#include "safeguard-common-state-private.h"
 #include "safeguard-history-index-private.h"
 #include "safeguard-history-steal-private.h"
 #include "safeguard-next-step-private.h"
-#include "safeguard-note-review-private.h"
-#include "safeguard-note-typos-private.h"
 #include "safeguard-plain-notes-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-step-wording-private.h"

@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Which entries came after others, and so can answer or end them. */
 #pragma once
 
-#include "safeguard-history-private.h"
+#include "safeguard-checklist-item-private.h"
+
+/* --- safeguard-entry-order.c */
 
 /* An entry is something that an event says, and when that went into the record. An event's date
  * cannot show what its writer knew, because a report is often entered some time after it happened.
@@ -37,3 +40,47 @@ gboolean safeguard_entry_is_dated_before (const SafeguardEntry *self, const Safe
 /* Whether @answer, which may be a decision, was given by someone who could have known of @report.
  */
 gboolean safeguard_entry_covers (const SafeguardEntry *answer, const SafeguardEntry *report);
+
+/* --- safeguard-old-entries.c */
+
+/* Whether @event, an entry of @result, was first recorded over three months after its date, or is a
+ * row from before its record's `live-from`. A rule that questions an ending leaves such an entry
+ * alone, so that loading years of closed cases does not reopen them. */
+gboolean safeguard_result_is_late_entry (SafeguardResult *result, SafeguardEvent *event);
+/* The same, but also true if @event does not say when it was recorded. */
+gboolean safeguard_result_is_old_entry (SafeguardResult *result, SafeguardEvent *event);
+/* The same for an event's @first version. */
+gboolean safeguard_entry_is_old (SafeguardEntry first);
+
+/* --- safeguard-record-milestones.c */
+
+/* A milestone is an event that shows that a record has moved past its earlier steps. Those that
+ * nobody ticked stay on the checklist, as not recorded. */
+
+typedef struct
+{
+  SafeguardEntry entry;
+  const char *because; /* the reason that an ended step gives */
+  SafeguardHistory *history;
+  const SafeguardEntryOrder *order;
+} SafeguardMilestone;
+
+/* Whether @event was entered after the milestone or has a later date. Filling in an earlier step
+ * afterwards does not count, but a report does. */
+gboolean safeguard_milestone_precedes (const SafeguardMilestone *self, SafeguardEvent *event);
+/* Whether the milestone can end @item, which is one of its earlier steps. It never ends danger, an
+ * agreed action, or work that began later. */
+gboolean safeguard_milestone_can_end (const SafeguardMilestone *self,
+                                      const SafeguardItemParts *item);
+/* Adds a notice that names the checklist's @items, unless there are none. */
+void safeguard_milestone_name_undone (SafeguardPlan *plan, const GPtrArray *items);
+
+/* A step that is not recorded is not a breach. This removes the overdue clocks of such steps from
+ * the result's parts. Call it last in evaluate(). */
+void safeguard_record_milestones_remove_clocks (SafeguardResult *result);
+
+/* For an immediate risk that @report recorded before a milestone, and nobody has ended. The advice
+ * stays urgent, but asks whether the risk has ended. @item is the step to call 999. */
+void safeguard_milestone_ask_about_risk (SafeguardPlan *plan,
+                                         SafeguardChecklistItem *item,
+                                         SafeguardEvent *report);

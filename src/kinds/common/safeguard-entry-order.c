@@ -1,11 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Works out the order in which a record's events, and each of their fields, were entered. */
-#include "safeguard-entry-order-private.h"
-
-#include "safeguard-common-state-private.h"
-#include "safeguard-note-typos-private.h"
-#include "safeguard-result-private.h"
+#include "safeguard-common-internal.h"
 #include "safeguard-stored-note-private.h"
+
+#include "safeguard-result-private.h"
 
 struct _SafeguardEntryOrder
 {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Decides which answer counts when a record's entries repeat or contradict a fact. */
-#include "safeguard-fact-answers-private.h"
+#include "safeguard-common-internal.h"
 
 #include "safeguard-notes-private.h"
 #include "safeguard-policy-private.h"

@@ -1,13 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The event "imported": a stage began on this date, and the history before it is missing. */
-#include "safeguard-imported-private.h"
+#include "safeguard-common-internal.h"
+#include "safeguard-acts-private.h"
 
-#include "safeguard-case-events-private.h"
+#include "safeguard-area-transfer-private.h"
 #include "safeguard-clock-private.h"
-#include "safeguard-common-state-private.h"
-#include "safeguard-entry-order-private.h"
 #include "safeguard-inference-private.h"
-#include "safeguard-record-milestones-private.h"
 #include "safeguard-step-wording-private.h"
 #include "safeguard-unused-events-private.h"
 

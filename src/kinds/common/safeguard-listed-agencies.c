@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-listed-agencies-private.h"
+/* Reads the `agencies` of a handle's or a simple file's event as a record reads what is typed. */
+#include "safeguard-entry-names-private.h"
 
+#include "safeguard-area-record-private.h"
 #include "safeguard-document-write-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-typed-list-private.h"

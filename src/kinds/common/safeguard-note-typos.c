@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-note-typos-private.h"
+/* Recognises a correction that only fixes a note's typos, and so reports nothing new. */
+#include "safeguard-common-internal.h"
+#include "safeguard-stored-note-private.h"
 
 #include <string.h>
 
 #include "safeguard-plain-notes-private.h"
-#include "safeguard-stored-note-private.h"
 
 /* Whether two stored readings or suggestions are the same, apart from the words that they quote. */
 static gboolean

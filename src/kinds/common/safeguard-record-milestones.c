@@ -1,13 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Ends a record's earlier steps when an event shows that the work has moved past them. */
-#include "safeguard-record-milestones-private.h"
+#include "safeguard-common-internal.h"
 
-#include "safeguard-case-events-private.h"
 #include "safeguard-clock-private.h"
-#include "safeguard-common-state-private.h"
+#include "safeguard-join-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-step-wording-private.h"
-#include "safeguard-join-private.h"
 
 /* The notice about undone tasks counts any further ones. */
 #define MAX_NAMED 5

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Lists the checklist items that a backdated entry replaced, so that none just disappears. */
-#include "safeguard-replaced-items-private.h"
+#include "safeguard-acts-private.h"
 
 #include "safeguard-area-import-private.h"
+#include "safeguard-plan-private.h"
 
 /* Each late entry costs one evaluation. */
 #define MAX_LATE_ENTRIES 3

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Warns if one person holds two posts that should be independent of each other. */
-#include "safeguard-separate-posts-private.h"
+#include "safeguard-entry-names-private.h"
 
 #include "safeguard-governance-private.h"
 #include "safeguard-name-key-private.h"
+#include "safeguard-plan-private.h"
 #include "safeguard-step-wording-private.h"
 
 static const char *

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Stores what the reader found in a note in the note's event, and loads it again. */
+#include "safeguard-common-internal.h"
 #include "safeguard-stored-note-private.h"
 
 #include <string.h>

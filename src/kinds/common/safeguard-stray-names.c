@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Rejects likely typos in agencies' names, and warns about names that match nobody. */
-#include "safeguard-stray-names-private.h"
+#include "safeguard-entry-names-private.h"
 
 #include "safeguard-event-error-private.h"
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-join-private.h"
 #include "safeguard-meeting-private.h"
-#include "safeguard-issue-remedy-private.h"
+#include "safeguard-result-private.h"
 
 #define MAX_NAMES_SHOWN 4
 #define MAX_SHOWN_LENGTH 100

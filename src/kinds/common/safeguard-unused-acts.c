@@ -1,14 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Notices about the events of a procedure that had no effect. */
-#include "safeguard-unused-acts-private.h"
-
 #include "safeguard-acts-private.h"
-#include "safeguard-clock-private.h"
-#include "safeguard-imported-private.h"
-#include "safeguard-list-private.h"
-#include "safeguard-text-danger-private.h"
-#include "safeguard-summary-notices-private.h"
+#include "safeguard-stored-note-private.h"
+
 #include "safeguard-area-request-private.h"
+#include "safeguard-area-transfer-private.h"
+#include "safeguard-clock-private.h"
+#include "safeguard-list-private.h"
+#include "safeguard-summary-notices-private.h"
 
 static const struct
 {

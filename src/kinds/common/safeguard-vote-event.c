@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-vote-event-private.h"
+/* The event "vote", which meetings and incidents share. */
+#include "safeguard-simple-file-private.h"
 
 #include <string.h>
 
+#include "safeguard-actors-partners-private.h"
 #include "safeguard-area-import-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-pack-fields-private.h"
 #include "safeguard-request-keys-private.h"
-#include "safeguard-simple-file-private.h"
 #include "safeguard-vote-private.h"
-#include "safeguard-actors-partners-private.h"
 
 /* The date that conversion gave to a vote that had none. Correcting `at` makes it irrelevant. */
 #define ASSUMED_DATE "assumed-date"

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-withdrawn-fields-private.h"
+/* The fields of other entries that would repeat what a withdrawn or corrected note alleged. */
+#include "safeguard-stored-note-private.h"
 
 #include "casework/safeguard-casework-private.h"
 #include "safeguard-erasure-private.h"
 #include "safeguard-history-index-private.h"
-#include "safeguard-note-review-private.h"
 #include "safeguard-plain-notes-private.h"
 #include "safeguard-plan-private.h"
 

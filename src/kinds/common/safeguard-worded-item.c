@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-worded-item-private.h"
+/* Items whose labels and owners come from `record-steps` in the packs. For @values, see
+ * safeguard_step_wording_fill(). */
+#include "safeguard-acts-private.h"
 
 #include "safeguard-level-ruling-private.h"
+#include "safeguard-plan-private.h"
 #include "safeguard-step-wording-private.h"
 
 char *

@@ -4,9 +4,9 @@
 
 #include <string.h>
 
+#include "kinds/common/safeguard-simple-file-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-request-keys-private.h"
-#include "safeguard-simple-file-private.h"
 
 typedef struct
 {

@@ -5,10 +5,8 @@
 
 #include <string.h>
 
-#include "safeguard-note-review-private.h"
 #include "safeguard-plain-notes-private.h"
 #include "safeguard-step-wording-private.h"
-#include "safeguard-stored-note-private.h"
 
 /* The part of `record-steps` that has a sentence for each choice, by event. */
 #define CHOICES "choices"

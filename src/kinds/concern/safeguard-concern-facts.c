@@ -1,11 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Reads the facts in one entry of a concern. */
 #include "safeguard-concern-internal.h"
-#include "safeguard-case-events-private.h"
-#include "safeguard-case-facts-private.h"
+#include "kinds/common/safeguard-stored-note-private.h"
 #include "safeguard-event-fields-private.h"
-#include "safeguard-note-review-private.h"
-#include "safeguard-stored-note-private.h"
 #include "safeguard-whole-number-private.h"
 
 #define UNKNOWN "unknown"

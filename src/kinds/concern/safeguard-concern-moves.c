@@ -4,7 +4,6 @@
 
 #include "safeguard-clock-private.h"
 #include "safeguard-step-wording-private.h"
-#include "safeguard-worded-item-private.h"
 
 typedef struct
 {

@@ -2,8 +2,8 @@
 /* A note that is dated after the response to it, usually because its date was left empty. */
 #include "safeguard-concern-internal.h"
 
+#include "kinds/common/safeguard-stored-note-private.h"
 #include "safeguard-history-steal-private.h"
-#include "safeguard-note-review-private.h"
 #include "safeguard-plain-notes-private.h"
 
 /* The earliest of the @responses that was entered after @review, and is dated between it and its

@@ -1,11 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The reviews of a concern's notes. */
 #include "safeguard-concern-internal.h"
-#include "safeguard-case-events-private.h"
-#include "safeguard-combined-notes-private.h"
-#include "safeguard-note-review-private.h"
-#include "safeguard-stored-note-private.h"
-#include "safeguard-text-danger-private.h"
+#include "kinds/common/safeguard-stored-note-private.h"
+#include "safeguard-note-checksum-private.h"
 
 /* A long list of forms helps nobody. The others are offered once these are done. */
 #define MAX_REVIEW_STEPS 10

@@ -5,7 +5,6 @@
 #include "safeguard-choice-topics-private.h"
 #include "safeguard-hint-private.h"
 #include "safeguard-whole-number-private.h"
-#include "safeguard-worded-item-private.h"
 
 #define TITLE "Record what you have seen"
 #define INDICATORS "indicators"

@@ -2,9 +2,9 @@
 /* Says where a case is: its open stages, and when each began. */
 #include "safeguard-concern-internal.h"
 
+#include "kinds/common/safeguard-acts-private.h"
 #include "safeguard-area-request-private.h"
 #include "safeguard-pack-fields-private.h"
-#include "safeguard-worded-item-private.h"
 
 /* Of SafeguardCasePeriod, in the order in which they began. (transfer container) */
 static GSList *

@@ -2,15 +2,13 @@
 /* A record that was started for a note which has been withdrawn, such as one on the wrong pupil. */
 #include "safeguard-concern-internal.h"
 
+#include "kinds/common/safeguard-stored-note-private.h"
 #include "safeguard-history-index-private.h"
-#include "safeguard-note-review-private.h"
 #include "safeguard-plain-notes-private.h"
 #include "safeguard-ruling-sources-private.h"
 #include "safeguard-step-done-private.h"
-#include "safeguard-stored-note-private.h"
 #include "safeguard-summary-notices-private.h"
 #include "safeguard-summary-questions-private.h"
-#include "safeguard-text-danger-private.h"
 
 /* The entries of one form are stored within this time of each other. */
 constexpr gint64 SAME_FORM = G_TIME_SPAN_MINUTE;

@@ -2,7 +2,6 @@
 /* Finds the ages that cannot be the child's, such as a parent's. Using one would end the child's
  * work. */
 #include "safeguard-concern-internal.h"
-#include "safeguard-imported-private.h"
 #include "safeguard-placeholder-dates-private.h"
 
 #define MIN_MOTHERS_AGE 10

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "casework/safeguard-casework-private.h"
+#include "kinds/common/safeguard-case-events-private.h"
 #include "safeguard-clock-private.h"
-#include "safeguard-common-state-private.h"
 #include "safeguard-journey-steps-private.h"
 #include "safeguard-listing-private.h"
 #include "safeguard-report-answer-private.h"

@@ -3,7 +3,6 @@
  * to the managers, each side informs its own manager, and both may record that. */
 #include "safeguard-dispute-internal.h"
 
-#include "safeguard-acts-private.h"
 #include "safeguard-event-private.h"
 #include "safeguard-proceeding-private.h"
 #include "safeguard-roster-private.h"

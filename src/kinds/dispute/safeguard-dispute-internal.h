@@ -4,9 +4,9 @@
 
 #include <safeguard/safeguard.h>
 
+#include "kinds/common/safeguard-acts-private.h"
 #include "safeguard-dispute-steps-private.h"
 #include "safeguard-kind-dispute-private.h"
-#include "safeguard-worded-item-private.h"
 
 /* --- safeguard-dispute-log.c */
 

@@ -2,6 +2,7 @@
 /* The date that people have agreed for a dispute's current stage. */
 #include "safeguard-dispute-internal.h"
 #include "safeguard-area-record-private.h"
+#include "safeguard-plan-private.h"
 
 /* @id is that of the stage's outcome. */
 static SafeguardMovableStep

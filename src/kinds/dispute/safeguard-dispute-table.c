@@ -3,6 +3,7 @@
 #include "safeguard-dispute-internal.h"
 
 #include "safeguard-listing-private.h"
+#include "safeguard-plan-private.h"
 #include "safeguard-timescales-private.h"
 
 /* The first day is not counted. Returns -1 outside the calendar. */

@@ -4,7 +4,7 @@
 
 #include <safeguard/safeguard.h>
 
-#include "safeguard-new-date-private.h"
+#include "kinds/common/safeguard-acts-private.h"
 
 /* --- safeguard-dispute-log.c */
 

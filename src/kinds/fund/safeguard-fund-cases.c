@@ -2,8 +2,8 @@
 /* The steps of a business case: its tests, the decision and the signature. */
 #include "safeguard-fund-internal.h"
 
+#include "kinds/common/safeguard-acts-private.h"
 #include "safeguard-fund-ruling-private.h"
-#include "safeguard-worded-item-private.h"
 
 typedef struct
 {

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The kind of record "fund": a partnership's money, and its statement for a financial year. */
 #include "safeguard-fund-internal.h"
-#include "safeguard-common-state-private.h"
+#include "kinds/common/safeguard-case-events-private.h"
 #include "safeguard-task-outcomes-private.h"
 
 #include "safeguard-fund-ruling-private.h"

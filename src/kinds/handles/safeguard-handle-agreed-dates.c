@@ -3,11 +3,10 @@
  */
 #include "safeguard-handles-internal.h"
 
-#include "safeguard-acts-private.h"
+#include "kinds/common/safeguard-acts-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-escalation-private.h"
 #include "safeguard-handle-policy-private.h"
-#include "safeguard-new-date-private.h"
 #include "safeguard-summary-notices-private.h"
 #include "safeguard-text-private.h"
 

@@ -2,10 +2,10 @@
 /* Converts what a subject handle was given to a temporary record. */
 #include "safeguard-handles-private.h"
 
+#include "kinds/common/safeguard-acts-private.h"
+#include "kinds/common/safeguard-case-events-private.h"
 #include "kinds/concern/safeguard-kind-concern-private.h"
-#include "safeguard-acts-private.h"
 #include "safeguard-area-import-private.h"
-#include "safeguard-case-file-private.h"
 #include "safeguard-checklist-item-private.h"
 #include "safeguard-concern-endings-private.h"
 #include "safeguard-patterns-private.h"

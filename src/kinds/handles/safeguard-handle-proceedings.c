@@ -3,10 +3,10 @@
  * a record does. */
 #include "safeguard-handles-internal.h"
 
+#include "kinds/common/safeguard-entry-names-private.h"
 #include "kinds/dispute/safeguard-kind-dispute-private.h"
 #include "safeguard-handle-policy-private.h"
 #include "safeguard-incident-review-private.h"
-#include "safeguard-listed-agencies-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-text-private.h"
 

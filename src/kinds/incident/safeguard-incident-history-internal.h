@@ -3,16 +3,11 @@
 #pragma once
 
 #include "safeguard-incident-internal.h"
-#include "safeguard-acts-private.h"
-#include "safeguard-case-events-private.h"
-#include "safeguard-case-notes-private.h"
+#include "safeguard-area-transfer-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-ids-private.h"
-#include "safeguard-imported-private.h"
-#include "safeguard-note-review-private.h"
+#include "safeguard-plan-private.h"
 #include "safeguard-review-terms-private.h"
-#include "safeguard-stored-note-private.h"
-#include "safeguard-text-danger-private.h"
 #include "safeguard-thresholds-private.h"
 #include "safeguard-unused-events-private.h"
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Works out which immediate actions an incident's reports still call for. */
 #include "safeguard-incident-history-internal.h"
+#include "kinds/common/safeguard-stored-note-private.h"
 
 gboolean
 safeguard_incident_history_is_open (SafeguardResult *result, const char *step)

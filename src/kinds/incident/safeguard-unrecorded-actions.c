@@ -5,9 +5,7 @@
 #include "safeguard-incident-internal.h"
 
 #include "safeguard-area-request-private.h"
-#include "safeguard-entry-order-private.h"
-#include "safeguard-imported-private.h"
-#include "safeguard-old-entries-private.h"
+#include "safeguard-plan-private.h"
 #include "safeguard-review-checklist-private.h"
 #include "safeguard-review-terms-private.h"
 #include "safeguard-text-private.h"

@@ -2,11 +2,11 @@
 /* Checks a change to the record of a meeting. */
 #include "safeguard-meeting-internal.h"
 
+#include "kinds/common/safeguard-entry-names-private.h"
+#include "kinds/common/safeguard-simple-file-private.h"
 #include "safeguard-compare-private.h"
 #include "safeguard-history-index-private.h"
 #include "safeguard-name-key-private.h"
-#include "safeguard-stray-names-private.h"
-#include "safeguard-vote-event-private.h"
 
 typedef struct
 {

@@ -2,15 +2,15 @@
 /* The checklist of a meeting: its attendance, its quorum, and whether it went ahead. */
 #include "safeguard-meeting-internal.h"
 
+#include "kinds/common/safeguard-acts-private.h"
+#include "kinds/common/safeguard-entry-names-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-meeting-summary-private.h"
 #include "safeguard-ruling-shared-summary-private.h"
-#include "safeguard-separate-posts-private.h"
 #include "safeguard-sitting-private.h"
 #include "safeguard-step-done-private.h"
 #include "safeguard-vote-private.h"
 #include "safeguard-vote-steps-private.h"
-#include "safeguard-worded-item-private.h"
 
 SafeguardChecklistItem *
 safeguard_meeting_add_step (SafeguardPlan *plan,

@@ -2,12 +2,13 @@
 /* The steps that follow a meeting's votes and decisions. */
 #include "safeguard-meeting-internal.h"
 
+#include "kinds/common/safeguard-acts-private.h"
+#include "kinds/common/safeguard-simple-file-private.h"
 #include "safeguard-actions-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-meeting-private.h"
 #include "safeguard-vote-steps-private.h"
-#include "safeguard-worded-item-private.h"
 
 #define STEP_MISSING_VOTE "missing-vote"
 #define COVERED "The step for the meeting's quorum covers this decision."

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "kinds/common/safeguard-simple-file-private.h"
 #include "safeguard-governance-private.h"
 
 /* The rules understand more names than a form offers. */

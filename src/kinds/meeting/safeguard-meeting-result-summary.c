@@ -2,13 +2,13 @@
 /* The answer about a meeting: one headline, and a row for the quorum and each vote. */
 #include "safeguard-meeting-internal.h"
 
+#include "kinds/common/safeguard-acts-private.h"
 #include "safeguard-actions-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-name-key-private.h"
 #include "safeguard-sitting-private.h"
 #include "safeguard-summary-caveats-private.h"
 #include "safeguard-vote-steps-private.h"
-#include "safeguard-worded-item-private.h"
 
 #define MAX_CHANGES 2
 

@@ -4,7 +4,6 @@
 
 #include "safeguard-actions-private.h"
 #include "safeguard-actors-partners-private.h"
-#include "safeguard-entry-order-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-listing-private.h"
 #include "safeguard-meeting-private.h"

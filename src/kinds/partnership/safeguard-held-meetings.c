@@ -5,10 +5,10 @@
 
 #include <string.h>
 
+#include "kinds/common/safeguard-acts-private.h"
 #include "safeguard-action-plan-private.h"
 #include "safeguard-copy-id-private.h"
 #include "safeguard-duties-ruling-private.h"
-#include "safeguard-new-date-private.h"
 
 static char *
 make_key (const char *duty, SafeguardDayNumber day)

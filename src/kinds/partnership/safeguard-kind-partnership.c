@@ -2,15 +2,12 @@
 /* The kind of record "partnership": its posts, priorities and recurring duties. */
 #include "safeguard-partnership-internal.h"
 
+#include "kinds/common/safeguard-acts-private.h"
+#include "kinds/common/safeguard-entry-names-private.h"
 #include "safeguard-assurance-private.h"
-#include "safeguard-entry-order-private.h"
 #include "safeguard-name-key-private.h"
-#include "safeguard-new-date-private.h"
 #include "safeguard-partnership-private.h"
-#include "safeguard-separate-posts-private.h"
 #include "safeguard-step-wording-private.h"
-#include "safeguard-stray-names-private.h"
-#include "safeguard-worded-item-private.h"
 
 typedef enum
 {

@@ -2,7 +2,7 @@
 /* What the files of this folder share. No other module includes it. */
 #pragma once
 
-#include "safeguard-common-state-private.h"
+#include "kinds/common/safeguard-case-events-private.h"
 #include "safeguard-kind-partnership-private.h"
 #include "safeguard-listing-private.h"
 #include "safeguard-plan-private.h"

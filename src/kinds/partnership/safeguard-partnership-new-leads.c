@@ -2,13 +2,13 @@
 /* The step that follows a change of lead safeguarding partner. */
 #include "safeguard-partnership-internal.h"
 
+#include "kinds/common/safeguard-acts-private.h"
 #include "safeguard-actors-partners-private.h"
 #include "safeguard-name-key-private.h"
 #include "safeguard-partnership-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-step-wording-private.h"
 #include "safeguard-vote-private.h"
-#include "safeguard-worded-item-private.h"
 
 #define STEP "update-arrangements"
 

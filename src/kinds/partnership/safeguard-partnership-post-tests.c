@@ -2,10 +2,10 @@
 /* Checks the people in post against the packs' requirements, such as those for a lay member. */
 #include "safeguard-partnership-internal.h"
 
+#include "kinds/common/safeguard-acts-private.h"
 #include "safeguard-assurance-private.h"
 #include "safeguard-name-key-private.h"
 #include "safeguard-partnership-private.h"
-#include "safeguard-worded-item-private.h"
 
 typedef struct
 {

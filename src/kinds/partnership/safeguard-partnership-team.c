@@ -2,7 +2,7 @@
 /* The checklist's step for the multi-agency child protection team. */
 #include "safeguard-partnership-internal.h"
 
-#include "safeguard-worded-item-private.h"
+#include "kinds/common/safeguard-acts-private.h"
 
 /* Returns 0 if no team is recorded. An area can have several, and the first meets the duty. */
 static SafeguardDayNumber

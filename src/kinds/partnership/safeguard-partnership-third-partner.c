@@ -2,8 +2,8 @@
 /* Says when a partnership's record names a post's holder or delegate for all partners but one. */
 #include "safeguard-partnership-internal.h"
 
+#include "kinds/common/safeguard-acts-private.h"
 #include "safeguard-partnership-private.h"
-#include "safeguard-worded-item-private.h"
 
 /* One entry shows nothing about the other partners. */
 static constexpr guint min_recorded = 2;

@@ -4,9 +4,9 @@
  * traced again. */
 #include "safeguard-process-internal.h"
 
+#include "kinds/common/safeguard-acts-private.h"
 #include "safeguard-act-keys-private.h"
-#include "safeguard-acts-private.h"
-#include "safeguard-imported-private.h"
+#include "safeguard-area-record-private.h"
 
 static gboolean
 has_urgent_step (const SafeguardProceedingRuling *ruling)

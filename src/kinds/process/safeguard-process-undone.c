@@ -2,11 +2,10 @@
 /* Names the urgent steps that nobody did before a process closed. */
 #include "safeguard-process-internal.h"
 
-#include "safeguard-acts-private.h"
+#include "kinds/common/safeguard-acts-private.h"
+#include "kinds/common/safeguard-entry-order-private.h"
+#include "safeguard-area-record-private.h"
 #include "safeguard-clock-private.h"
-#include "safeguard-imported-private.h"
-#include "safeguard-record-milestones-private.h"
-#include "safeguard-worded-item-private.h"
 
 /* An act also counts if a later one implies it. */
 static gboolean

@@ -3,6 +3,7 @@
 #include "safeguard-year-area-records-private.h"
 
 #include "safeguard-fund-ruling-private.h"
+#include "safeguard-plan-private.h"
 
 static int
 compare_purposes (gconstpointer a, gconstpointer b)

@@ -5,6 +5,7 @@
 
 #include "kinds/dispute/safeguard-kind-dispute-private.h"
 #include "safeguard-office-stored-private.h"
+#include "safeguard-plan-private.h"
 
 #define DANGER "A child is at immediate risk"
 #define SUGGESTED_DANGER "A child may be at immediate risk"
