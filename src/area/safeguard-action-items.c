@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The checklist items and the table of a record's actions. */
-#include "safeguard-actions-private.h"
+#include "safeguard-plan-private.h"
+#include "safeguard-result-private.h"
 
 #include "safeguard-listing-private.h"
 #include "safeguard-review-checklist-private.h"

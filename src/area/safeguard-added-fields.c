@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-added-fields-private.h"
+/* The fields that packs add to built-in events, with `adds-to`. */
+#include "safeguard-area-internal.h"
 
 #include "safeguard-ids-private.h"
 #include "safeguard-pack-fields-private.h"
 #include "safeguard-policy-private.h"
-#include "safeguard-typed-entries-private.h"
 
 SAFEGUARD_DEFINE_QUARK (additions_quark, "safeguard-added-fields")
 

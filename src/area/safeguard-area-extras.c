@@ -1,14 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Stores and reads the extra JSON members that an application adds to a record. */
-#include "safeguard-area-format-private.h"
+#include "safeguard-area-internal.h"
+#include "safeguard-area-event-private.h"
 
 #include <string.h>
 
 #include "safeguard-document-write-private.h"
 #include "safeguard-encoding-private.h"
-#include "safeguard-event-draft-private.h"
 #include "safeguard-event-fields-private.h"
-#include "safeguard-record-overlays-private.h"
 
 typedef struct
 {

@@ -1,13 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Loads a record from a file, and saves it without losing another writer's work. */
-#include "safeguard-area-file-private.h"
+#include "safeguard-area-internal.h"
+#include "safeguard-area-event-private.h"
 
 #include <string.h>
 
-#include "safeguard-area-record-private.h"
 #include "safeguard-encoding-private.h"
-#include "safeguard-erasure-private.h"
-#include "safeguard-error-danger-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-file-copies-private.h"
 #include "safeguard-file-whole-private.h"

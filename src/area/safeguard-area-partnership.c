@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The partnership's name and its councils. */
-#include "safeguard-area-partnership-private.h"
+#include "safeguard-area-private.h"
 
 #include "safeguard-authorities-private.h"
+#include "safeguard-catalogue-private.h"
+#include "safeguard-join-private.h"
 #include "safeguard-partner-ids-private.h"
 #include "safeguard-policy-private.h"
-#include "safeguard-join-private.h"
 
 static const char *
 find_name (const SafeguardPack *pack)

@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The SafeguardAreaRecord object: its properties, its ids and its current events. */
-#include "safeguard-area-import-private.h"
+#include "safeguard-area-internal.h"
+#include "safeguard-area-event-private.h"
 
 #include <string.h>
 
-#include "safeguard-feed-log-private.h"
 #include "safeguard-list-private.h"
-#include "safeguard-area-transfer-private.h"
 #include "safeguard-whole-number-private.h"
 
 #define MAX_ID_BYTES 200

@@ -1,19 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Moves a child's record to another council. */
-#include "safeguard-area-transfer-private.h"
+#include "safeguard-area-internal.h"
+#include "safeguard-area-event-private.h"
 
-#include "safeguard-area-import-private.h"
-#include "safeguard-area-partnership-private.h"
-#include "safeguard-area-request-private.h"
 #include "safeguard-catalogue-private.h"
 #include "safeguard-document-write-private.h"
-#include "safeguard-error-danger-private.h"
-#include "safeguard-event-draft-private.h"
 #include "safeguard-event-fields-private.h"
-#include "safeguard-feed-log-private.h"
-#include "safeguard-record-overlays-private.h"
-#include "safeguard-result-private.h"
-#include "safeguard-variant-fields-private.h"
 
 #define OVERLAYS "overlays"
 

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Writes and reads the short form of a result. */
-#include "safeguard-brief-private.h"
+#include "safeguard-area-internal.h"
+#include "safeguard-area-event-private.h"
 
 #include <stdio.h>
 
 #include "safeguard-clock-private.h"
 #include "safeguard-level-compare-private.h"
 #include "safeguard-level-ruling-private.h"
-#include "safeguard-plan-private.h"
 #include "safeguard-ruling-versions-private.h"
 
 #define FORMAT_KEY "safeguard-brief"

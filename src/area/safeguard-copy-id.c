@@ -1,5 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-copy-id-private.h"
+/* Reads the id of an entry that was copied from another record.
+ *
+ * A copy has the id RECORD~ENTRY~DIGEST~VERSION.COUNTER, and the first three parts are its origin.
+ * Stored records depend on this layout. */
+#include "safeguard-area-private.h"
 
 #include <string.h>
 

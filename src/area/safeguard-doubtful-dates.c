@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-doubtful-dates-private.h"
+/* Questions dates that look like typos, such as last year's. The entries still count. */
+#include "safeguard-area-internal.h"
 
-#include "safeguard-actions-private.h"
 #include "safeguard-finding-message-private.h"
 #include "safeguard-lazy-table-private.h"
 #include "safeguard-summary-notices-private.h"

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-entry-lists-private.h"
+/* Writes events, fields and choices with their labels, for the remedy of an error.
+ *
+ * A list is one line, so that it suits a log. It has hints, with which the command puts each item
+ * on a line of its own. It follows a colon, and ends the sentence. */
+#include "safeguard-area-internal.h"
 
 #include "safeguard-hint-private.h"
-#include "safeguard-pounds-field-private.h"
-#include "safeguard-typed-names-private.h"
 
 /* With more, a field's value is shown as CHOICE. */
 #define MAX_CHOICES_IN_FIELD 3

@@ -1,22 +1,16 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Erasing an event. This is the only change that rewrites stored events. */
-#include "safeguard-erasure-private.h"
+#include "safeguard-area-internal.h"
+#include "safeguard-area-event-private.h"
 
 #include <string.h>
 
-#include "safeguard-area-transfer-private.h"
-#include "safeguard-area-import-private.h"
-#include "safeguard-area-request-private.h"
 #include "safeguard-document-write-private.h"
-#include "safeguard-issue-remedy-private.h"
-#include "safeguard-event-draft-private.h"
 #include "safeguard-event-fields-private.h"
+#include "safeguard-issue-remedy-private.h"
 #include "safeguard-null-members-private.h"
-#include "safeguard-feed-log-private.h"
-#include "safeguard-replaced-version-private.h"
-#include "safeguard-text-reading-private.h"
-#include "safeguard-understood-forget-private.h"
 #include "safeguard-pack-fields-private.h"
+#include "safeguard-understood-forget-private.h"
 
 #define ERASES "erases"   /* in an erasure, the id of the event */
 #define ERASURE "erasure" /* in a marker, the id of the erasure */

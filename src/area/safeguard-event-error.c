@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-event-error-private.h"
+/* Errors that name the event and the field. They never repeat a value that may be personal. */
+#include "safeguard-area-internal.h"
+#include "safeguard-area-event-private.h"
 
 #include <string.h>
 
@@ -9,7 +11,6 @@
 #include "safeguard-event-time-private.h"
 #include "safeguard-hint-private.h"
 #include "safeguard-issue-remedy-private.h"
-#include "safeguard-missing-field-private.h"
 
 #define MAX_NAME_BYTES 80
 

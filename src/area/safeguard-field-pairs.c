@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Builds the fields of an event from pairs of strings. */
-#include "safeguard-variant-fields-private.h"
+#include "safeguard-area-internal.h"
 
 static GVariant *
 make_problem (SafeguardPairProblem problem, const char *text)

@@ -1,14 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Events that are dated in the future, or with a placeholder. A fast clock or a wrong date must not
  * hide a report. */
-#include "safeguard-future-events-private.h"
+#include "safeguard-area-internal.h"
 
-#include "safeguard-area-request-private.h"
 #include "safeguard-document-write-private.h"
 #include "safeguard-level-ruling-private.h"
-#include "safeguard-placeholder-dates-private.h"
 #include "safeguard-progress-private.h"
-#include "safeguard-result-private.h"
 
 /* A result takes its time from a clock that is no further ahead than this. Following one that is
  * days ahead would make duties overdue too soon. */

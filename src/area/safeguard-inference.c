@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-inference-private.h"
+/* Events that the rules infer from an entry. Nobody entered them, so no document may print one. */
+#include "safeguard-area-internal.h"
 
 #include "safeguard-event-fields-private.h"
-#include "safeguard-history-steal-private.h"
 #include "safeguard-json-private.h"
 
 /* (transfer full) */

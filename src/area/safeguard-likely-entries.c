@@ -1,12 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-likely-entries-private.h"
+/* Chooses the few events, fields or choices that a rejected entry probably meant. */
+#include "safeguard-area-internal.h"
 
-#include "safeguard-actions-private.h"
 #include "safeguard-event-fields-private.h"
-#include "safeguard-fields-schema-private.h"
-#include "safeguard-kind-private.h"
 #include "safeguard-refusal-words-private.h"
-#include "safeguard-typed-names-private.h"
 
 /* The rest of the list is for the usual events, in case every match is wrong. */
 #define MAX_MATCHES 5

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Writes the notices about records and files that a list could not use or did not need. */
-#include "safeguard-list-omissions-private.h"
+#include "safeguard-area-private.h"
 
 #include "safeguard-headline-private.h"
 #include "safeguard-join-private.h"

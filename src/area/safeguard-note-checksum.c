@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Makes a checksum of a note's text, which shows whether a correction has changed it. */
-#include "safeguard-note-checksum-private.h"
+#include "safeguard-area-event-private.h"
+#include "safeguard-event-private.h"
 
 #define CHECKSUM_LENGTH 16
 

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Dates that databases and spreadsheets use to mean "no date", such as 1 January 1900. */
-#include "safeguard-placeholder-dates-private.h"
+#include "safeguard-area-internal.h"
+#include "safeguard-area-event-private.h"
 
 #include <string.h>
 
-#include "safeguard-history-steal-private.h"
 #include "safeguard-holidays-private.h"
 
 /* SQL Server, Access and Excel count from dates between 1753 and this year. */

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-plain-notes-private.h"
+/* The notes of a record whose kind has none of its own. They are kept and checked for danger, but
+ * they suggest no facts. The kind does not see them in an evaluation. */
+#include "safeguard-area-internal.h"
 
-#include "safeguard-history-steal-private.h"
 #include "safeguard-listing-private.h"
 #include "safeguard-record-private.h"
 

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Says in a summary that work is overdue, or has been waiting. */
-#include "safeguard-plan-lateness-private.h"
+#include "safeguard-area-internal.h"
 
 #include <string.h>
 
-#include "safeguard-area-request-private.h"
 #include "safeguard-clock-findings-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-phrase-private.h"

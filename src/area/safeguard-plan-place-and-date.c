@@ -3,7 +3,7 @@
 
 /* The packs give advice for England today. This suits a checklist to another place or date, before
  * any view is drawn from it. */
-#include "safeguard-plan-private.h"
+#include "safeguard-area-internal.h"
 
 #include "safeguard-layers-place-private.h"
 #include "safeguard-summary-outside-england-private.h"

@@ -3,12 +3,10 @@
 
 /* Each item gets a key, and compare_ranks() is the only order. The rules below fill in the keys
  * that depend on other items, and never move anything. The items are then sorted once. */
-#include "safeguard-plan-ranking-private.h"
+#include "safeguard-area-internal.h"
 
 #include <stdlib.h>
 
-#include "safeguard-actions-private.h"
-#include "safeguard-plan-deadlines-private.h"
 #include "safeguard-step-wording-private.h"
 
 /* A deadline that is further away than this gives up the headline to work that can start now. */

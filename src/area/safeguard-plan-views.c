@@ -1,14 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* A result's due dates and next steps, from its ranked checklist. */
-#include "safeguard-plan-private.h"
+#include "safeguard-area-internal.h"
 
-#include "safeguard-actions-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-lazy-table-private.h"
 #include "safeguard-next-step-private.h"
-#include "safeguard-plain-notes-private.h"
-#include "safeguard-plan-outcomes-private.h"
-#include "safeguard-recommendations-private.h"
 
 static gint64
 get_deadline (const SafeguardClock *clock)

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-pounds-field-private.h"
+/* The field `pounds`, which is another way to give `pence` and is never stored. */
+#include "safeguard-area-internal.h"
+#include "safeguard-area-event-private.h"
 
-#include "safeguard-event-error-private.h"
 #include "safeguard-funding-private.h"
-#include "safeguard-typed-names-private.h"
 
 gboolean
 safeguard_field_takes_pounds (const SafeguardField *field)

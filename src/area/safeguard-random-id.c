@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Makes random UUIDs that do not repeat in a forked process. */
-#include "safeguard-random-id-private.h"
+#include "safeguard-area-private.h"
 
 #ifdef __linux__
 #include <sys/random.h>

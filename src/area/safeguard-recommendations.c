@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-recommendations-private.h"
+/* The recommendations of a review, audit, scrutiny or inspection. The kind does not see their
+ * events in an evaluation, because they are kept with those about actions. */
+#include "safeguard-area-internal.h"
+#include "safeguard-area-event-private.h"
 
-#include "safeguard-actions-private.h"
-#include "safeguard-area-record-private.h"
 #include "safeguard-event-fields-private.h"
-#include "safeguard-history-index-private.h"
-#include "safeguard-history-steal-private.h"
 #include "safeguard-listing-private.h"
 #include "safeguard-local-review-private.h"
 

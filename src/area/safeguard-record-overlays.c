@@ -2,12 +2,9 @@
 /* Notes which overlays a record was kept under, and warns if one is not loaded. */
 
 /* A record names the overlays that it was kept under, because work can disappear without them. */
-#include "safeguard-record-overlays-private.h"
+#include "safeguard-area-internal.h"
 
-#include "safeguard-area-record-private.h"
-#include "safeguard-area-request-private.h"
 #include "safeguard-catalogue-private.h"
-#include "safeguard-result-private.h"
 
 guint
 safeguard_record_overlays_count (SafeguardAreaRecord *record)

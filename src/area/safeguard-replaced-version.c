@@ -1,13 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Erases the text that a correction replaced. The old version keeps its dates, amounts and choices,
  * because the rules need to know which of them an earlier decision could have considered. */
-#include "safeguard-replaced-version-private.h"
+#include "safeguard-area-internal.h"
+#include "safeguard-area-event-private.h"
 
-#include "safeguard-area-record-private.h"
 #include "safeguard-event-fields-private.h"
-#include "safeguard-note-checksum-private.h"
 #include "safeguard-pack-fields-private.h"
-#include "safeguard-text-reading-private.h"
 
 /* A note's reading and suggestions quote its text in `words`. */
 static void

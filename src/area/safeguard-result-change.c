@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Compares two results for one record. */
-#include "safeguard-brief-private.h"
+#include "safeguard-area-internal.h"
+#include "safeguard-area-event-private.h"
 
 #include <string.h>
 

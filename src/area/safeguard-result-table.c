@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* A result's tables and checklist, for display. */
-#include "safeguard-result-table-private.h"
+#include "safeguard-area-internal.h"
 
 #include "safeguard-listing-table-private.h"
 
-#include "safeguard-checklist-item-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-summary-private.h"
 

@@ -1,10 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Finds what a row does in a day's work, from its kind of record and defaults/row-order.yaml. */
-#include "safeguard-rows-private.h"
+#include "safeguard-area-internal.h"
 
 #include "casework/safeguard-casework-private.h"
-#include "safeguard-area-import-private.h"
-#include "safeguard-area-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-policy-casework-private.h"
 

@@ -1,13 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The event that completes advice that has no event of its own. */
-#include "safeguard-step-done-private.h"
+#include "safeguard-area-internal.h"
 
 #include <string.h>
 
-#include "safeguard-feed-notices-private.h"
 #include "safeguard-former-text-private.h"
 #include "safeguard-join-private.h"
-#include "safeguard-plan-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-summary-notices-private.h"
 

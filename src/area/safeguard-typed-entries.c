@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The forms and tables of events whose fields a pack declares. */
-#include "safeguard-typed-entries-private.h"
+#include "safeguard-area-internal.h"
+#include "safeguard-area-event-private.h"
 
 #include <math.h>
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-typed-list-private.h"
+/* Reads a list that was typed as one text, with commas, semicolons or line breaks. */
+#include "safeguard-area-internal.h"
 
 #include <string.h>
 

@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-typed-names-private.h"
+/* Compares a name that somebody typed with one of ours, word by word.
+ *
+ * This only chooses and orders suggestions. It never decides what is accepted. */
+#include "safeguard-area-internal.h"
 
 #include <string.h>
 

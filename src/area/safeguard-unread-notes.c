@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-unread-notes-private.h"
+/* Limits the notes that an evaluation has to read, because they were stored without a reading. */
+#include "safeguard-area-internal.h"
+#include "safeguard-area-event-private.h"
 
 #include <string.h>
 
-#include "safeguard-error-danger-private.h"
 #include "safeguard-error-parts-private.h"
-#include "safeguard-plain-notes-private.h"
 #include "safeguard-text-private.h"
-#include "safeguard-text-reading-private.h"
 #include "safeguard-words-private.h"
 
 /* Reading more than both of these takes over 25 seconds. Either alone can be quick. */

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Notices about events that were accepted, but have no effect. */
-#include "safeguard-unused-events-private.h"
+#include "safeguard-area-internal.h"
 
 #include <string.h>
 
-#include "safeguard-text-reading-private.h"
 #include "safeguard-words-private.h"
 
 void

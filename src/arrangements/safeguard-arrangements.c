@@ -4,8 +4,8 @@
 
 #include <string.h>
 
-#include "safeguard-area-private.h"
-#include "safeguard-event-error-private.h"
+#include "area/safeguard-area-event-private.h"
+#include "area/safeguard-area-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-policy-processes-private.h"
 #include "safeguard-search-index-private.h"

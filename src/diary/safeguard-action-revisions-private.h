@@ -2,7 +2,7 @@
 /* Saves a calendar from evaluating a record again for each entry about an agreed action. */
 #pragma once
 
-#include "safeguard-result-private.h"
+#include "area/safeguard-area-private.h"
 
 /* Flags each entry of the result's log that is about an action, and leaves it with any calendar
  * event that it had. (transfer full) */

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-action-revisions-private.h"
 
-#include "safeguard-actions-private.h"
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
 #include "safeguard-agreed-date-private.h"
 #include "safeguard-diary-entry-private.h"
 #include "safeguard-event-fields-private.h"

@@ -2,8 +2,7 @@
 /* The team and worker that an application or a feed has given to a record. */
 #pragma once
 
-#include "safeguard-area-record-private.h"
-#include "safeguard-result-private.h"
+#include "area/safeguard-area-private.h"
 
 /* Each is borrowed from the record or the result, and is NULL if it is not known. */
 typedef struct

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-allocation-private.h"
 
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-result-private.h"
 #include "safeguard-event-private.h"
-#include "safeguard-feed-log-private.h"
 
 #define TEAM "x-team"
 #define WORKER "x-worker"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "safeguard-checklist-item-private.h"
+#include "area/safeguard-plan-private.h"
 #include "safeguard-diary-entry-private.h"
 #include "safeguard-owner-reader-private.h"
 

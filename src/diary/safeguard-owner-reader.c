@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "safeguard-actions-private.h"
+#include "area/safeguard-plan-private.h"
 #include "safeguard-actors-partners-private.h"
 #include "safeguard-event-private.h"
 #include "safeguard-governance-private.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "safeguard-result-private.h"
+#include "area/safeguard-area-private.h"
 
 /* A record has stalled if it is open, nothing has been entered for a long time, nothing is pressing
  * and no date is ahead. Returns the words of its row in a list, or NULL if it has not stalled.

@@ -2,11 +2,11 @@
 /* Finds each record's team, its last visit, and what has changed since the last working day. */
 #include "safeguard-team-list-private.h"
 
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
 #include "kinds/concern/safeguard-kind-concern-private.h"
 #include "safeguard-calendar-private.h"
-#include "safeguard-feed-log-private.h"
-#include "safeguard-feed-notices-private.h"
-#include "safeguard-plan-private.h"
 #include "safeguard-task-private.h"
 
 static void

@@ -2,8 +2,8 @@
 /* Each team's morning list, which is a view of the list of what is due. */
 #pragma once
 
+#include "area/safeguard-plan-private.h"
 #include "safeguard-allocation-private.h"
-#include "safeguard-checklist-item-private.h"
 #include "safeguard-due-list-private.h"
 
 /* --- safeguard-team-cases.c: what the view needs from each record, besides its rows */

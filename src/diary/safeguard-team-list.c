@@ -2,6 +2,8 @@
 /* Groups the pressing rows of a list by team and by child, and keeps their order. */
 #include "safeguard-team-list-private.h"
 
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-result-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-task-private.h"
 

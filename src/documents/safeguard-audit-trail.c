@@ -2,7 +2,7 @@
 /* Who made each entry, and what has been done to it since. It is read from the stored events. */
 #include "safeguard-documents-internal.h"
 
-#include "safeguard-erasure-private.h"
+#include "area/safeguard-area-record-private.h"
 #include "safeguard-journey-steps-private.h"
 #include "safeguard-level-ruling-private.h"
 

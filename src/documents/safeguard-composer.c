@@ -4,8 +4,7 @@
 
 #include <string.h>
 
-#include "safeguard-area-partnership-private.h"
-#include "safeguard-feed-notices-private.h"
+#include "area/safeguard-area-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-string-chunk-printf-private.h"
 #include "safeguard-wording-private.h"

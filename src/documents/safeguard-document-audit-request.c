@@ -2,7 +2,7 @@
 /* The letter that asks one agency to take part in an audit, and its self-assessment form. */
 #include "safeguard-documents-internal.h"
 
-#include "safeguard-area-partnership-private.h"
+#include "area/safeguard-area-private.h"
 #include "safeguard-audit-private.h"
 
 #define ANSWER_LINES 3

@@ -4,7 +4,7 @@
 
 #include "safeguard-grants-private.h"
 
-#include "safeguard-area-partnership-private.h"
+#include "area/safeguard-area-private.h"
 
 /* Whether the arrangements do not name @contributor, and it has only given grants. */
 static gboolean

@@ -7,7 +7,6 @@
 #include "safeguard-clock-private.h"
 #include "safeguard-dispute-steps-private.h"
 #include "safeguard-escalation-private.h"
-#include "safeguard-plan-private.h"
 
 #define ANSWER_LINES 5
 

@@ -3,7 +3,7 @@
  * board, so it gives the cost of reviews only as a total. */
 #include "safeguard-documents-internal.h"
 
-#include "safeguard-area-partnership-private.h"
+#include "area/safeguard-area-private.h"
 #include "safeguard-grants-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-reserves-private.h"

@@ -4,7 +4,6 @@
 #include "safeguard-documents-internal.h"
 
 #include "kinds/meeting/safeguard-kind-meeting-private.h"
-#include "safeguard-actions-private.h"
 #include "safeguard-actors-partners-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-name-key-private.h"

@@ -2,8 +2,8 @@
 /* What the files of this folder share. No other module includes it. */
 #pragma once
 
+#include "area/safeguard-plan-private.h"
 #include "kinds/incident/safeguard-kind-incident-private.h"
-#include "safeguard-checklist-item-private.h"
 #include "safeguard-documents-private.h"
 #include "safeguard-next-budget-private.h"
 #include "safeguard-paper-private.h"

@@ -5,7 +5,8 @@
 
 #include <string.h>
 
-#include "safeguard-area-record-private.h"
+#include "area/safeguard-area-event-private.h"
+#include "area/safeguard-area-record-private.h"
 #include "safeguard-join-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-paper-writers-private.h"

@@ -2,15 +2,13 @@
 /* The part of the minutes that says who attended, and whether the meeting was quorate. */
 #include "safeguard-documents-internal.h"
 
+#include "area/safeguard-area-private.h"
+#include "area/safeguard-area-record-private.h"
 #include "kinds/meeting/safeguard-kind-meeting-private.h"
 #include "safeguard-actors-partners-private.h"
-#include "safeguard-area-record-private.h"
-#include "safeguard-copy-id-private.h"
 #include "safeguard-name-key-private.h"
-#include "safeguard-plan-private.h"
 #include "safeguard-ruling-shared-summary-private.h"
 #include "safeguard-sitting-private.h"
-#include "safeguard-step-done-private.h"
 
 const char *
 safeguard_minutes_format_time (SafeguardComposer *self, const SafeguardMoment *moment)

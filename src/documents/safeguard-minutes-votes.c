@@ -7,8 +7,8 @@
 #include "safeguard-join-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-meeting-private.h"
-#include "safeguard-plan-private.h"
 #include "safeguard-sitting-private.h"
+#include "safeguard-summary-step-private.h"
 #include "safeguard-vote-steps-private.h"
 
 /* Adds the field @id with the lines of @lines, unless there are none, and empties @lines. */

@@ -2,14 +2,13 @@
 /* The documents whose headings and fields a pack chooses. */
 #include "safeguard-documents-internal.h"
 
+#include "area/safeguard-area-event-private.h"
 #include "safeguard-layouts-private.h"
 #include "safeguard-listing-table-private.h"
 #include "safeguard-name-key-private.h"
 #include "safeguard-policy-layouts-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-proceeding-private.h"
-#include "safeguard-recommendations-private.h"
-#include "safeguard-typed-entries-private.h"
 
 /* Returns -1 if @table is NULL or has no column for @field. */
 static int

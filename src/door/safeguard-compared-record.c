@@ -6,7 +6,8 @@
 #include "safeguard-record-kinds-private.h"
 #include "safeguard-request-keys-private.h"
 #include "safeguard-request-record-private.h"
-#include "safeguard-result-private.h"
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-result-private.h"
 #include "safeguard-vote-private.h"
 
 /* One record under two policies. Each judges it by its own rules, as the verb of that name does;

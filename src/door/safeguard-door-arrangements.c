@@ -2,9 +2,9 @@
 /* The request type "arrangements". */
 #include "safeguard-answer-summary-private.h"
 
-#include "safeguard-area-private.h"
+#include "area/safeguard-area-event-private.h"
+#include "area/safeguard-area-private.h"
 #include "safeguard-attributes-private.h"
-#include "safeguard-event-error-private.h"
 
 /* Reading the arrangements takes longer than any question about them, so a door keeps the last
  * ones that it read. They never change, and any thread can use them. */

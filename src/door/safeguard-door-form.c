@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The request type "form": the questions about a concern or an incident, with the answers so
  * far. */
+#include "area/safeguard-result-private.h"
 #include "safeguard-form-private.h"
 #include "safeguard-record-kinds-private.h"
-#include "safeguard-result-private.h"
 #include "safeguard-stored-input-private.h"
 
 static gboolean

@@ -2,9 +2,9 @@
 /* The request fund-import, which turns an extract into events and can add them to a stored fund. */
 #include "safeguard-fund-read-private.h"
 
+#include "area/safeguard-kind-private.h"
 #include "kinds/fund/safeguard-kind-fund-private.h"
 #include "safeguard-answer-summary-private.h"
-#include "safeguard-area-record-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-finding-private.h"
 #include "safeguard-list-private.h"

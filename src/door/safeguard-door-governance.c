@@ -8,7 +8,9 @@
 #include "safeguard-request-keys-private.h"
 #include "kinds/common/safeguard-simple-file-private.h"
 #include "safeguard-vote-private.h"
-#include "safeguard-result-private.h"
+#include "area/safeguard-area-private.h"
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-result-private.h"
 
 /* --- the record */
 

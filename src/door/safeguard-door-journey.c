@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Reads the events of a child's journey from a request, and evaluates them as a concern. */
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
 #include "kinds/journey/safeguard-journey-view-private.h"
-#include "safeguard-checklist-item-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-journey-private.h"
 #include "safeguard-request-record-private.h"

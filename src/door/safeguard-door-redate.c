@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "area/safeguard-area-record-private.h"
 #include "safeguard-answer-summary-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-timescales-private.h"

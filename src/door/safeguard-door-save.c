@@ -3,11 +3,10 @@
 
 #include <string.h>
 
-#include "safeguard-area-file-private.h"
-#include "safeguard-area-record-private.h"
+#include "area/safeguard-area-event-private.h"
+#include "area/safeguard-area-private.h"
+#include "area/safeguard-area-record-private.h"
 #include "safeguard-encoding-private.h"
-#include "safeguard-event-error-private.h"
-#include "safeguard-record-text-private.h"
 #include "safeguard-request-private.h"
 
 /* Opens the area that the record names. (transfer full) */

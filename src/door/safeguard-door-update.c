@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-door-update-private.h"
 
+#include "area/safeguard-area-event-private.h"
+#include "area/safeguard-area-private.h"
+#include "area/safeguard-area-record-private.h"
 #include "links/safeguard-links-private.h"
 #include "safeguard-answer-summary-private.h"
-#include "safeguard-area-partnership-private.h"
-#include "safeguard-area-record-private.h"
 #include "safeguard-attributes-private.h"
 
 /* Loads a record in the area that it names. @key is its place in the request. */

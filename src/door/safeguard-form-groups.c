@@ -2,8 +2,7 @@
 /* Divides the events and agencies that a form offers into short lists. */
 #include "safeguard-form-groups-private.h"
 
-#include "safeguard-kind-private.h"
-#include "safeguard-record-choices-private.h"
+#include "area/safeguard-result-private.h"
 
 #define ANY_KIND "any"
 

@@ -1,15 +1,16 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-fund-read-private.h"
 
-#include "safeguard-area-record-private.h"
-#include "safeguard-event-error-private.h"
+#include "area/safeguard-area-event-private.h"
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
 #include "safeguard-fund-private.h"
 #include "safeguard-fund-text-private.h"
 #include "kinds/fund/safeguard-kind-fund-private.h"
 #include "safeguard-node-remedy-private.h"
 #include "safeguard-request-keys-private.h"
 #include "safeguard-stored-input-private.h"
-#include "safeguard-checklist-item-private.h"
 
 #include <string.h>
 

@@ -6,8 +6,8 @@
  * That one is held for twice as long as the caller stayed away. Time is counted in requests. */
 #include "safeguard-record-cache-private.h"
 
+#include "area/safeguard-area-private.h"
 #include "safeguard-ids-private.h"
-#include "safeguard-random-id-private.h"
 
 /* The record that was used last is held whatever its size. */
 #define MAX_RECENT 64

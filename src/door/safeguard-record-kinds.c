@@ -10,11 +10,13 @@
 
 #include <string.h>
 
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
 #include "safeguard-layers-place-private.h"
 #include "safeguard-level-ruling-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-newest-private.h"
-#include "safeguard-plan-private.h"
 #include "safeguard-request-keys-private.h"
 #include "safeguard-request-note-private.h"
 #include "safeguard-request-record-private.h"

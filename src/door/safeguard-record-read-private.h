@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "safeguard-area-import-private.h"
 #include "safeguard-request-private.h"
 
 /* Reads a simple file: {"id", "kind", "parties": [...], "events": [{"type", "at", "by", "id",

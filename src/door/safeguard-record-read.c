@@ -6,6 +6,7 @@
 #include "safeguard-json-private.h"
 #include "safeguard-record-private.h"
 #include "safeguard-request-keys-private.h"
+#include "area/safeguard-area-record-private.h"
 
 #include <string.h>
 

@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The SafeguardReport object, which gives the yearly report by sending the request "report". */
+#include "area/safeguard-area-private.h"
 #include "safeguard-case-periods-private.h"
-#include "safeguard-ledger-private.h"
 #include "safeguard-job-private.h"
 #include "safeguard-json-private.h"
+#include "safeguard-ledger-private.h"
 #include "safeguard-london-private.h"
-#include "safeguard-area-private.h"
 #include "safeguard-office-stored-private.h"
 
 /**

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "safeguard-area-request-private.h"
 #include "safeguard-record-kinds-private.h"
 
 /* A request such as "assess" turns its input into a record, and evaluates that. */

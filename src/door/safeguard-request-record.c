@@ -2,8 +2,8 @@
 /* Makes and evaluates the record for a request whose input is a simple file. */
 #include "safeguard-request-record-private.h"
 
-#include "safeguard-feed-log-private.h"
-#include "safeguard-record-overlays-private.h"
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-result-private.h"
 #include "safeguard-result-details-private.h"
 
 /* With no time, anything undated happened on the date of the policy. */

@@ -2,7 +2,6 @@
 #pragma once
 
 #include "safeguard-request-record-private.h"
-#include "safeguard-result-private.h"
 
 /* Gives @self the details, clocks, findings, questions and gaps of @part, whose JSON refers to its
  * clocks by position. Call it before the result is shared. */

@@ -4,13 +4,13 @@
 
 #include <string.h>
 
-#include "safeguard-area-record-private.h"
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-result-private.h"
 #include "safeguard-audit-private.h"
 #include "safeguard-hint-private.h"
 #include "safeguard-past-private.h"
 #include "safeguard-request-record-private.h"
 #include "safeguard-result-details-private.h"
-#include "safeguard-result-table-private.h"
 
 #define HINT_REQUEST SAFEGUARD_HINT ("request-type", "use the request type '")
 

@@ -4,9 +4,10 @@
 
 #include <string.h>
 
+#include "area/safeguard-area-event-private.h"
+#include "area/safeguard-area-private.h"
+#include "area/safeguard-result-private.h"
 #include "casework/safeguard-casework-private.h"
-#include "safeguard-area-private.h"
-#include "safeguard-event-draft-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-policy-casework-private.h"
 

@@ -5,10 +5,11 @@
 
 #include <string.h>
 
+#include "area/safeguard-area-event-private.h"
+#include "area/safeguard-result-private.h"
 #include "safeguard-cell-private.h"
 #include "safeguard-danger-private.h"
 #include "safeguard-document-write-private.h"
-#include "safeguard-error-danger-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-flag-words-private.h"
 #include "safeguard-words-prose-private.h"

@@ -2,8 +2,11 @@
 /* Passes the outcome of a vote or decision to the earlier meeting that left the matter open. */
 #include "safeguard-links-internal.h"
 
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
 #include "kinds/meeting/safeguard-kind-meeting-private.h"
-#include "safeguard-plan-private.h"
+#include "safeguard-list-private.h"
 #include "safeguard-vote-steps-private.h"
 
 static void

@@ -2,16 +2,16 @@
 /* Tells a partnership's record of the duties that a process or a meeting has done. */
 #include "safeguard-links-internal.h"
 
+#include "area/safeguard-area-private.h"
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
 #include "kinds/meeting/safeguard-kind-meeting-private.h"
 #include "kinds/partnership/safeguard-kind-partnership-private.h"
 #include "kinds/process/safeguard-kind-process-private.h"
-#include "safeguard-copy-id-private.h"
 #include "safeguard-document-write-private.h"
-#include "safeguard-feed-log-private.h"
-#include "safeguard-history-index-private.h"
 #include "safeguard-meeting-private.h"
 #include "safeguard-offices-private.h"
-#include "safeguard-plan-private.h"
 
 /* Until a partnership's record is opened, an earlier entry would make its duties start earlier. */
 static gboolean

@@ -5,9 +5,11 @@
  * a return home, are tried together. */
 #include "safeguard-links-internal.h"
 
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
 #include "kinds/concern/safeguard-kind-concern-private.h"
 #include "safeguard-list-private.h"
-#include "safeguard-plan-private.h"
 
 static char *
 name_task (const SafeguardCaseTask *task)

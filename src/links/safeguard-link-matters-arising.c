@@ -2,8 +2,11 @@
 /* What a meeting's matters arising mean for the records that they name. */
 #include "safeguard-links-internal.h"
 
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
 #include "kinds/meeting/safeguard-kind-meeting-private.h"
-#include "safeguard-actions-private.h"
+#include "safeguard-list-private.h"
 #include "safeguard-meeting-private.h"
 #include "safeguard-name-key-private.h"
 #include "safeguard-vote-steps-private.h"

@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "area/safeguard-area-record-private.h"
+#include "safeguard-document-private.h"
 #include "safeguard-document-write-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-event-time-private.h"

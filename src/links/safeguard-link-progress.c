@@ -2,7 +2,8 @@
 /* Passes progress between a partnership's own records. A copy follows its source. */
 #include "safeguard-links-internal.h"
 
-#include "safeguard-step-done-private.h"
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-result-private.h"
 
 static gboolean
 is_restarted (SafeguardLinkedRecord *incident, SafeguardEvent *end)

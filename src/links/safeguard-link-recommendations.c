@@ -4,8 +4,8 @@
 
 #include <string.h>
 
-#include "safeguard-actions-private.h"
-#include "safeguard-recommendations-private.h"
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-plan-private.h"
 
 /* The reference of the target's recommendation that @event agrees an action for, or NULL.
  * (transfer full) */

@@ -10,13 +10,14 @@
 
 #include <string.h>
 
+#include "area/safeguard-area-private.h"
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
 #include "kinds/common/safeguard-stored-note-private.h"
 #include "kinds/meeting/safeguard-kind-meeting-private.h"
 #include "kinds/process/safeguard-kind-process-private.h"
 #include "safeguard-action-plan-private.h"
-#include "safeguard-area-import-private.h"
-#include "safeguard-erasure-private.h"
-#include "safeguard-feed-log-private.h"
 
 /* This leaves room for the other parts in an id of 200 bytes. */
 #define MAX_NAME_BYTES 168

@@ -2,10 +2,8 @@
 /* What the files of this folder share. No other module includes it. */
 #pragma once
 
-#include "safeguard-area-transfer-private.h"
-#include "safeguard-copy-id-private.h"
+#include "area/safeguard-kind-private.h"
 #include "safeguard-links-private.h"
-#include "safeguard-result-private.h"
 
 /* A link passes entries from a source record to a target. */
 

@@ -4,9 +4,10 @@
 
 #include <string.h>
 
-#include "safeguard-area-partnership-private.h"
+#include "area/safeguard-area-private.h"
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-result-private.h"
 #include "safeguard-error-parts-private.h"
-#include "safeguard-feed-log-private.h"
 #include "safeguard-name-key-private.h"
 
 /* Every link starts or ends at a record with one of these kinds or events. */

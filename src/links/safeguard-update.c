@@ -2,14 +2,13 @@
 /* Updates one record from another. */
 #include "safeguard-links-internal.h"
 
-#include "safeguard-area-partnership-private.h"
+#include "area/safeguard-area-event-private.h"
+#include "area/safeguard-area-private.h"
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-result-private.h"
 #include "safeguard-camel-case-private.h"
-#include "safeguard-error-danger-private.h"
-#include "safeguard-event-draft-private.h"
-#include "safeguard-feed-log-private.h"
+#include "safeguard-list-private.h"
 #include "safeguard-listing-table-private.h"
-#include "safeguard-record-overlays-private.h"
-#include "safeguard-variant-fields-private.h"
 
 static gboolean
 reject (SafeguardLink *link, const char *field, const char *problem, const char *remedy)

@@ -5,13 +5,13 @@
 
 #include <string.h>
 
-#include "safeguard-area-record-private.h"
+#include "area/safeguard-area-event-private.h"
+#include "area/safeguard-area-record-private.h"
 #include "safeguard-catalogue-dangers-private.h"
 #include "safeguard-catalogue-private.h"
 #include "safeguard-document-json-private.h"
 #include "safeguard-document-private.h"
 #include "safeguard-encoding-private.h"
-#include "safeguard-error-danger-private.h"
 #include "safeguard-reading-switch-private.h"
 
 void

@@ -2,8 +2,7 @@
 /* Decides between records that have the same id. A record only grows, apart from erasures. */
 #include "safeguard-loader-internal.h"
 
-#include "safeguard-area-record-private.h"
-#include "safeguard-erasure-private.h"
+#include "area/safeguard-area-record-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-shown-private.h"
 

@@ -8,8 +8,6 @@
 
 #include "safeguard-cell-private.h"
 #include "safeguard-cell-time-private.h"
-#include "safeguard-pounds-field-private.h"
-#include "safeguard-rows-private.h"
 
 #define DIGITS "0123456789"
 

@@ -4,16 +4,16 @@
 
 #include <glib/gstdio.h>
 
+#include "area/safeguard-area-event-private.h"
 #include "feed/safeguard-feed-private.h"
 #include "safeguard-cell-private.h"
 #include "safeguard-document-write-private.h"
 #include "safeguard-event-fields-private.h"
-#include "safeguard-words-prose-private.h"
-#include "safeguard-error-danger-private.h"
 #include "safeguard-file-whole-private.h"
 #include "safeguard-heading-private.h"
 #include "safeguard-issue-remedy-private.h"
-#include "safeguard-pounds-field-private.h"
+#include "safeguard-typed-pounds-private.h"
+#include "safeguard-words-prose-private.h"
 #include "safeguard-xls-private.h"
 
 #define DIGITS "0123456789"

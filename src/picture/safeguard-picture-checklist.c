@@ -4,7 +4,8 @@
 /* Every state and date comes from the item. Its timescale only adds detail, such as the time. */
 #include "safeguard-picture-private.h"
 
-#include "safeguard-checklist-item-private.h"
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
 #include "safeguard-clock-findings-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-list-private.h"

@@ -2,9 +2,9 @@
 /* Writes the words at the top of a case's picture: its title, its warnings and its next step. */
 #include "safeguard-picture-private.h"
 
+#include "area/safeguard-result-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-proceeding-private.h"
-#include "safeguard-result-private.h"
 #include "safeguard-review-terms-private.h"
 #include "safeguard-summary-notices-private.h"
 

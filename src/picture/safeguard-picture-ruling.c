@@ -2,9 +2,10 @@
 /* Chooses the picture for a result, and draws its footer. */
 #include "safeguard-picture-private.h"
 
+#include "area/safeguard-result-private.h"
 #include "safeguard-answer-picture-private.h"
 #include "safeguard-list-private.h"
-#include "safeguard-result-private.h"
+#include "safeguard-proceeding-private.h"
 
 /* --- what all pictures of rulings have */
 

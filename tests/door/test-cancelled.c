@@ -2,9 +2,11 @@
 /* A cancelled sync or import reads no note, and changes nothing. */
 #include <json-glib/json-glib.h>
 
-#include "safeguard-document-rows-private.h"
 #include "feed/safeguard-feed-internal.h"
+#include "area/safeguard-area-private.h"
+#include "area/safeguard-result-private.h"
 #include "feed/safeguard-feed-private.h"
+#include "safeguard-document-rows-private.h"
 #include "safeguard-stop-private.h"
 
 #define NOTE(id, at, more)                                                                         \

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-area-record-private.h"
+#include "area/safeguard-area-private.h"
+#include "area/safeguard-area-record-private.h"
 #include "safeguard-record-cache-private.h"
 
 #define N_EVENTS 99990

@@ -2,11 +2,11 @@
 /* Checks a change to the record of an audit. */
 #include "safeguard-audit-internal.h"
 
-#include "safeguard-actions-private.h"
-#include "safeguard-history-index-private.h"
+#include "area/safeguard-area-event-private.h"
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
 #include "safeguard-name-key-private.h"
 #include "safeguard-nearest-private.h"
-#include "safeguard-plain-notes-private.h"
 #include "safeguard-policy-private.h"
 
 /* What is kept between changes, so that adding an event does not read the earlier ones. */

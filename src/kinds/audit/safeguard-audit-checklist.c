@@ -2,9 +2,11 @@
 /* The checklist of an audit. */
 #include "safeguard-audit-internal.h"
 
+#include "area/safeguard-result-private.h"
 #include "kinds/common/safeguard-acts-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-summary-step-private.h"
 
 /* Why an event ends an item that it does not complete. */
 static const char *const endings[SAFEGUARD_AUDIT_UNKNOWN_EVENT] = {

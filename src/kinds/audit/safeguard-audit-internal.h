@@ -2,8 +2,8 @@
 /* What the files of this folder share. No other module includes it. */
 #pragma once
 
+#include "area/safeguard-kind-private.h"
 #include "safeguard-audit-private.h"
-#include "safeguard-plan-private.h"
 
 /* The first event "opened" in @events, or NULL. */
 SafeguardEvent *safeguard_audit_find_opened (const GPtrArray *events);

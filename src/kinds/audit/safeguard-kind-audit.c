@@ -2,6 +2,7 @@
 /* The kind of record "audit": one round of a section 11 or section 175 audit. */
 #include "safeguard-audit-internal.h"
 
+#include "area/safeguard-area-event-private.h"
 #include "kinds/common/safeguard-case-events-private.h"
 #include "safeguard-policy-private.h"
 

@@ -2,7 +2,7 @@
 /* The steps of a process, as a record's events and as items on its checklist. */
 #pragma once
 
-#include "safeguard-checklist-item-private.h"
+#include "area/safeguard-plan-private.h"
 
 /* --- safeguard-acts.c */
 

@@ -6,14 +6,14 @@
 
 #include <string.h>
 
-#include "safeguard-actions-private.h"
-#include "safeguard-area-import-private.h"
+#include "area/safeguard-area-event-private.h"
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-next-step-private.h"
-#include "safeguard-plain-notes-private.h"
 #include "safeguard-planned-acts-private.h"
 #include "safeguard-stage-private.h"
-#include "safeguard-typed-entries-private.h"
 
 /* --- fields */
 

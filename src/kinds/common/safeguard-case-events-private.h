@@ -2,6 +2,7 @@
 /* The facts about a child, which concerns and incidents share. */
 #pragma once
 
+#include "area/safeguard-result-private.h"
 #include "safeguard-entry-order-private.h"
 
 /* --- safeguard-fact-answers.c */

@@ -5,10 +5,8 @@
 
 #include <string.h>
 
+#include "area/safeguard-area-record-private.h"
 #include "safeguard-policy-private.h"
-#include "safeguard-result-private.h"
-#include "safeguard-text-reading-private.h"
-#include "safeguard-unused-events-private.h"
 
 gboolean
 safeguard_is_case_event (const char *type)

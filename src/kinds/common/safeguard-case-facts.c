@@ -5,12 +5,12 @@
 
 #include <string.h>
 
+#include "area/safeguard-area-event-private.h"
+#include "area/safeguard-area-record-private.h"
 #include "safeguard-hint-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-policy-private.h"
-#include "safeguard-record-choices-private.h"
 #include "safeguard-reporter-private.h"
-#include "safeguard-result-private.h"
 #include "safeguard-whole-number-private.h"
 
 #define TITLE "Record what is known"

@@ -6,10 +6,8 @@
 
 #include <string.h>
 
+#include "area/safeguard-area-event-private.h"
 #include "safeguard-concern-private.h"
-#include "safeguard-free-text-private.h"
-#include "safeguard-result-private.h"
-#include "safeguard-text-reading-private.h"
 #include "safeguard-words-other-child-private.h"
 
 typedef struct

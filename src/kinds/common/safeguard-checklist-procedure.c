@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The checklist of any procedure, from its stages, acts and timescales. */
-#include "safeguard-checklist-item-private.h"
+#include "area/safeguard-area-record-private.h"
 
 #include "safeguard-common-internal.h"
 #include "safeguard-act-keys-private.h"

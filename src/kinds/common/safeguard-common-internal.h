@@ -2,11 +2,9 @@
 /* What the files of this folder share. No other module includes it. */
 #pragma once
 
-#include "safeguard-area-record-private.h"
+#include "area/safeguard-kind-private.h"
 #include "safeguard-case-events-private.h"
 #include "safeguard-case-words-private.h"
-#include "safeguard-note-checksum-private.h"
-#include "safeguard-plan-private.h"
 #include "safeguard-words-news-private.h"
 
 /* --- safeguard-record-milestones.c */

@@ -4,10 +4,9 @@
 #include "safeguard-common-internal.h"
 #include "safeguard-stored-note-private.h"
 
-#include "safeguard-history-index-private.h"
-#include "safeguard-history-steal-private.h"
+#include "area/safeguard-area-event-private.h"
+#include "area/safeguard-area-record-private.h"
 #include "safeguard-next-step-private.h"
-#include "safeguard-plain-notes-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-step-wording-private.h"
 

@@ -2,7 +2,8 @@
 /* Checks the agencies, posts and people that entries name. */
 #pragma once
 
-#include "safeguard-kind-private.h"
+#include "area/safeguard-kind-private.h"
+#include "safeguard-actors-private.h"
 
 /* --- safeguard-listed-agencies.c */
 

@@ -2,7 +2,7 @@
 /* Which entries came after others, and so can answer or end them. */
 #pragma once
 
-#include "safeguard-checklist-item-private.h"
+#include "area/safeguard-plan-private.h"
 
 /* --- safeguard-entry-order.c */
 

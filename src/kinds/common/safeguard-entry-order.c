@@ -3,7 +3,7 @@
 #include "safeguard-common-internal.h"
 #include "safeguard-stored-note-private.h"
 
-#include "safeguard-result-private.h"
+#include "area/safeguard-area-record-private.h"
 
 struct _SafeguardEntryOrder
 {

@@ -4,8 +4,6 @@
 
 #include "safeguard-notes-private.h"
 #include "safeguard-policy-private.h"
-#include "safeguard-result-private.h"
-#include "safeguard-unused-events-private.h"
 
 #define KEY(fact) GINT_TO_POINTER (fact)
 

@@ -3,11 +3,9 @@
 #include "safeguard-common-internal.h"
 #include "safeguard-acts-private.h"
 
-#include "safeguard-area-transfer-private.h"
+#include "area/safeguard-area-record-private.h"
 #include "safeguard-clock-private.h"
-#include "safeguard-inference-private.h"
 #include "safeguard-step-wording-private.h"
-#include "safeguard-unused-events-private.h"
 
 #define STAGES "/org/safeguard/defaults/import-stages.yaml"
 

@@ -2,10 +2,11 @@
 /* Reads the `agencies` of a handle's or a simple file's event as a record reads what is typed. */
 #include "safeguard-entry-names-private.h"
 
-#include "safeguard-area-record-private.h"
+#include "area/safeguard-area-private.h"
+#include "area/safeguard-area-record-private.h"
+#include "safeguard-document-private.h"
 #include "safeguard-document-write-private.h"
 #include "safeguard-event-fields-private.h"
-#include "safeguard-typed-list-private.h"
 
 #define AGENCIES "agencies"
 

@@ -5,7 +5,6 @@
 
 #include <string.h>
 
-#include "safeguard-plain-notes-private.h"
 
 /* Whether two stored readings or suggestions are the same, apart from the words that they quote. */
 static gboolean

@@ -2,6 +2,7 @@
 /* Ends a record's earlier steps when an event shows that the work has moved past them. */
 #include "safeguard-common-internal.h"
 
+#include "area/safeguard-area-record-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-join-private.h"
 #include "safeguard-list-private.h"

@@ -2,8 +2,9 @@
 /* Lists the checklist items that a backdated entry replaced, so that none just disappears. */
 #include "safeguard-acts-private.h"
 
-#include "safeguard-area-import-private.h"
-#include "safeguard-plan-private.h"
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
 
 /* Each late entry costs one evaluation. */
 #define MAX_LATE_ENTRIES 3

@@ -2,9 +2,10 @@
 /* Warns if one person holds two posts that should be independent of each other. */
 #include "safeguard-entry-names-private.h"
 
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
 #include "safeguard-governance-private.h"
 #include "safeguard-name-key-private.h"
-#include "safeguard-plan-private.h"
 #include "safeguard-step-wording-private.h"
 
 static const char *

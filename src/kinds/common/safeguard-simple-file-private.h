@@ -2,7 +2,7 @@
 /* Converts a simple file to the events of a record. */
 #pragma once
 
-#include "safeguard-kind-private.h"
+#include "area/safeguard-kind-private.h"
 #include "safeguard-note-private.h"
 
 /* --- simple file */

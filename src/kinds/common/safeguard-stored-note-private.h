@@ -2,7 +2,8 @@
 /* Notes in a record: how they are read, reviewed and withdrawn. */
 #pragma once
 
-#include "safeguard-kind-private.h"
+#include "area/safeguard-kind-private.h"
+#include "safeguard-notes-private.h"
 #include "safeguard-words-news-private.h"
 
 /* --- safeguard-stored-note.c */

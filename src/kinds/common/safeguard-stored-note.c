@@ -5,14 +5,13 @@
 
 #include <string.h>
 
-#include "safeguard-event-error-private.h"
+#include "area/safeguard-area-event-private.h"
 #include "safeguard-event-private.h"
 #include "safeguard-nick-private.h"
 #include "safeguard-note-age-private.h"
 #include "safeguard-note-hint-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-readings-private.h"
-#include "safeguard-text-reading-private.h"
 #include "safeguard-words-neutral-private.h"
 
 /* A shorter text that suggests nothing may be a code or a misspelt sign of harm. */

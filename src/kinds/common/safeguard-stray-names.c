@@ -2,11 +2,11 @@
 /* Rejects likely typos in agencies' names, and warns about names that match nobody. */
 #include "safeguard-entry-names-private.h"
 
-#include "safeguard-event-error-private.h"
+#include "area/safeguard-area-event-private.h"
+#include "area/safeguard-result-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-join-private.h"
 #include "safeguard-meeting-private.h"
-#include "safeguard-result-private.h"
 
 #define MAX_NAMES_SHOWN 4
 #define MAX_SHOWN_LENGTH 100

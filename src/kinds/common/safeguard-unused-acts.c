@@ -3,8 +3,9 @@
 #include "safeguard-acts-private.h"
 #include "safeguard-stored-note-private.h"
 
-#include "safeguard-area-request-private.h"
-#include "safeguard-area-transfer-private.h"
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-summary-notices-private.h"

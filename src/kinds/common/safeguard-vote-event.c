@@ -4,8 +4,9 @@
 
 #include <string.h>
 
+#include "area/safeguard-area-event-private.h"
+#include "area/safeguard-area-record-private.h"
 #include "safeguard-actors-partners-private.h"
-#include "safeguard-area-import-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-pack-fields-private.h"
 #include "safeguard-request-keys-private.h"

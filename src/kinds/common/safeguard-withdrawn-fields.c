@@ -2,11 +2,10 @@
 /* The fields of other entries that would repeat what a withdrawn or corrected note alleged. */
 #include "safeguard-stored-note-private.h"
 
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
 #include "casework/safeguard-casework-private.h"
-#include "safeguard-erasure-private.h"
-#include "safeguard-history-index-private.h"
-#include "safeguard-plain-notes-private.h"
-#include "safeguard-plan-private.h"
 
 /* (transfer full) */
 static char *

@@ -3,8 +3,10 @@
  * safeguard_step_wording_fill(). */
 #include "safeguard-acts-private.h"
 
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
 #include "safeguard-level-ruling-private.h"
-#include "safeguard-plan-private.h"
+#include "safeguard-policy-private.h"
 #include "safeguard-step-wording-private.h"
 
 char *

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Finds whether someone had acted on a report before an answer was entered, whatever its date. */
 #include "safeguard-concern-internal.h"
+#include "area/safeguard-area-record-private.h"
 
 static int
 compare_entered (gconstpointer a, gconstpointer b)

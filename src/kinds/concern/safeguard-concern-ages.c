@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Works out the child's age on any date. */
 #include "safeguard-concern-internal.h"
+#include "area/safeguard-area-event-private.h"
+#include "area/safeguard-area-record-private.h"
 #include "safeguard-event-fields-private.h"
-#include "safeguard-unused-events-private.h"
 #include "safeguard-whole-number-private.h"
 
 #include <string.h>

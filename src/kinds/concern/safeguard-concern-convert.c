@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "area/safeguard-area-private.h"
+#include "area/safeguard-area-record-private.h"
 #include "kinds/common/safeguard-simple-file-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-request-keys-private.h"

@@ -5,6 +5,7 @@
  * assessments, conferences, reviews and visits it does show. */
 #include "safeguard-concern-internal.h"
 
+#include "area/safeguard-area-record-private.h"
 #include "safeguard-case-gather-private.h"
 
 #define KNOWS(what) (1u << SAFEGUARD_CASE_KNOWS_##what)

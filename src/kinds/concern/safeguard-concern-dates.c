@@ -3,10 +3,10 @@
  * than once, so an early date is reported only if it was entered after the timescale's start. */
 #include "safeguard-concern-internal.h"
 
+#include "area/safeguard-area-record-private.h"
 #include "safeguard-clock-findings-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-finding-message-private.h"
-#include "safeguard-result-private.h"
 
 /* For each event, the earliest date of that event and those entered after it. (transfer full) */
 static SafeguardDayNumber *

@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-#include "safeguard-plain-notes-private.h"
+#include "area/safeguard-area-record-private.h"
 #include "safeguard-step-wording-private.h"
 
 /* The part of `record-steps` that has a sentence for each choice, by event. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Reads the facts in one entry of a concern. */
 #include "safeguard-concern-internal.h"
+#include "area/safeguard-area-record-private.h"
 #include "kinds/common/safeguard-stored-note-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-whole-number-private.h"

@@ -2,6 +2,9 @@
 /* Applies each earlier council's rules to its own part of a transferred concern. */
 #include "safeguard-concern-internal.h"
 
+#include "area/safeguard-area-private.h"
+#include "area/safeguard-area-record-private.h"
+#include "safeguard-catalogue-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-step-wording-private.h"
 

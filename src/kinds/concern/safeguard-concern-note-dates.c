@@ -3,8 +3,6 @@
 #include "safeguard-concern-internal.h"
 
 #include "kinds/common/safeguard-stored-note-private.h"
-#include "safeguard-history-steal-private.h"
-#include "safeguard-plain-notes-private.h"
 
 /* The earliest of the @responses that was entered after @review, and is dated between it and its
  * @note. NULL if there is none. */

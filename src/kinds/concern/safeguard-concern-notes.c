@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The reviews of a concern's notes. */
 #include "safeguard-concern-internal.h"
+#include "area/safeguard-area-event-private.h"
+#include "area/safeguard-area-record-private.h"
 #include "kinds/common/safeguard-stored-note-private.h"
-#include "safeguard-note-checksum-private.h"
 
 /* A long list of forms helps nobody. The others are offered once these are done. */
 #define MAX_REVIEW_STEPS 10

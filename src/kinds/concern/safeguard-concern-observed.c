@@ -2,7 +2,8 @@
 /* The event `observed`: the indicators that someone has seen. */
 #include "safeguard-concern-internal.h"
 
-#include "safeguard-choice-topics-private.h"
+#include "area/safeguard-area-event-private.h"
+#include "area/safeguard-area-record-private.h"
 #include "safeguard-hint-private.h"
 #include "safeguard-whole-number-private.h"
 

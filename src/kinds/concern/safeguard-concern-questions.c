@@ -2,8 +2,8 @@
 /* The questions of the short form. */
 #include "safeguard-concern-internal.h"
 
+#include "area/safeguard-area-record-private.h"
 #include "safeguard-list-private.h"
-#include "safeguard-result-private.h"
 
 typedef struct
 {

@@ -2,6 +2,7 @@
 /* What follows from a "no" to both danger and signs of harm. A later note or sign puts those
  * answers out of date, so they are judged against the whole record and not entry by entry. */
 #include "safeguard-concern-internal.h"
+#include "area/safeguard-area-record-private.h"
 
 static gboolean
 is_listed (const SafeguardConcernFile *file, const char *list, const char *id)

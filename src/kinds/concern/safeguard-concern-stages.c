@@ -2,8 +2,8 @@
 /* Says where a case is: its open stages, and when each began. */
 #include "safeguard-concern-internal.h"
 
+#include "area/safeguard-area-record-private.h"
 #include "kinds/common/safeguard-acts-private.h"
-#include "safeguard-area-request-private.h"
 #include "safeguard-pack-fields-private.h"
 
 /* Of SafeguardCasePeriod, in the order in which they began. (transfer container) */

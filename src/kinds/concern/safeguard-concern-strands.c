@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* A concern's stages, grouped into the episodes that journeys and councils' returns have. An
  * episode is called a strand, like the field that names one. */
-#include "safeguard-area-transfer-private.h"
+#include "area/safeguard-area-record-private.h"
 #include "safeguard-kind-concern-private.h"
 
 static const struct

@@ -2,6 +2,7 @@
 /* Limits the entries that switch an answer from "no" to "unknown". Each switch can end and start a
  * task for every open report, so no evaluation can keep its time in proportion to their number. */
 #include "safeguard-concern-internal.h"
+#include "area/safeguard-area-record-private.h"
 
 #define MAX_SWITCHES 1000
 

@@ -2,11 +2,10 @@
 /* A record that was started for a note which has been withdrawn, such as one on the wrong pupil. */
 #include "safeguard-concern-internal.h"
 
+#include "area/safeguard-area-record-private.h"
 #include "kinds/common/safeguard-stored-note-private.h"
-#include "safeguard-history-index-private.h"
-#include "safeguard-plain-notes-private.h"
+#include "safeguard-list-private.h"
 #include "safeguard-ruling-sources-private.h"
-#include "safeguard-step-done-private.h"
 #include "safeguard-summary-notices-private.h"
 #include "safeguard-summary-questions-private.h"
 

@@ -2,7 +2,7 @@
 /* Finds the ages that cannot be the child's, such as a parent's. Using one would end the child's
  * work. */
 #include "safeguard-concern-internal.h"
-#include "safeguard-placeholder-dates-private.h"
+#include "area/safeguard-area-record-private.h"
 
 #define MIN_MOTHERS_AGE 10
 #define ADULT_AGE 18

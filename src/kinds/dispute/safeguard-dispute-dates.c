@@ -3,9 +3,9 @@
  * response with too early a date would count for the wrong stage. */
 #include "safeguard-dispute-internal.h"
 
-#include "safeguard-area-record-private.h"
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-result-private.h"
 #include "safeguard-finding-private.h"
-#include "safeguard-plan-private.h"
 #include "safeguard-summary-notices-private.h"
 
 static gboolean

@@ -5,7 +5,8 @@
 
 #include <string.h>
 
-#include "safeguard-area-record-private.h"
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-result-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-dispute-steps-private.h"
 #include "safeguard-escalation-private.h"
@@ -13,7 +14,6 @@
 #include "safeguard-join-private.h"
 #include "safeguard-joined-names-private.h"
 #include "safeguard-outsiders-private.h"
-#include "safeguard-plan-private.h"
 #include "safeguard-roster-private.h"
 #include "safeguard-stage-responder-private.h"
 

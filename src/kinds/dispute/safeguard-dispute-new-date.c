@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The date that people have agreed for a dispute's current stage. */
 #include "safeguard-dispute-internal.h"
-#include "safeguard-area-record-private.h"
-#include "safeguard-plan-private.h"
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-result-private.h"
 
 /* @id is that of the stage's outcome. */
 static SafeguardMovableStep

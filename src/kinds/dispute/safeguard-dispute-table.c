@@ -2,8 +2,9 @@
 /* The table "stages" of a dispute. */
 #include "safeguard-dispute-internal.h"
 
+#include "area/safeguard-result-private.h"
 #include "safeguard-listing-private.h"
-#include "safeguard-plan-private.h"
+#include "safeguard-policy-private.h"
 #include "safeguard-timescales-private.h"
 
 /* The first day is not counted. Returns -1 outside the calendar. */

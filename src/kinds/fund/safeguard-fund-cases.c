@@ -2,6 +2,7 @@
 /* The steps of a business case: its tests, the decision and the signature. */
 #include "safeguard-fund-internal.h"
 
+#include "area/safeguard-result-private.h"
 #include "kinds/common/safeguard-acts-private.h"
 #include "safeguard-fund-ruling-private.h"
 

@@ -4,7 +4,8 @@
 
 #include <string.h>
 
-#include "safeguard-area-record-private.h"
+#include "area/safeguard-area-event-private.h"
+#include "area/safeguard-area-record-private.h"
 #include "safeguard-fund-text-private.h"
 #include "safeguard-node-remedy-private.h"
 #include "safeguard-request-keys-private.h"

@@ -2,10 +2,11 @@
 /* Adds the rows of a bank or finance extract to a fund's record. */
 #include "safeguard-fund-internal.h"
 
-#include "safeguard-area-import-private.h"
-#include "safeguard-error-danger-private.h"
-#include "safeguard-event-error-private.h"
-#include "safeguard-feed-log-private.h"
+#include "area/safeguard-area-event-private.h"
+#include "area/safeguard-area-private.h"
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
 #include "safeguard-hint-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-list-private.h"

@@ -2,9 +2,9 @@
 /* What the files of this folder share. No other module includes it. */
 #pragma once
 
+#include "area/safeguard-kind-private.h"
 #include "safeguard-fund-keys-private.h"
 #include "safeguard-kind-fund-private.h"
-#include "safeguard-plan-private.h"
 
 /* --- safeguard-kind-fund.c */
 

@@ -4,7 +4,6 @@
  * The record's changes are made again in order, to find who each id meant when it was entered. */
 #include "safeguard-fund-internal.h"
 
-#include "safeguard-history-index-private.h"
 #include "safeguard-join-private.h"
 #include "safeguard-payers-private.h"
 #include "safeguard-queries-private.h"

@@ -2,6 +2,7 @@
 /* Rejects a new pledge or addition to a reserve that could count the same money twice. */
 #include "safeguard-fund-internal.h"
 
+#include "area/safeguard-area-event-private.h"
 #include "safeguard-book-private.h"
 #include "safeguard-queries-private.h"
 

@@ -2,7 +2,7 @@
 /* Notices about the events of a fund that have no effect. */
 #include "safeguard-fund-internal.h"
 
-#include "safeguard-unused-events-private.h"
+#include "area/safeguard-result-private.h"
 
 static gint
 get_year (const SafeguardFundAct *act)

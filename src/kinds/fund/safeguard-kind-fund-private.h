@@ -2,7 +2,7 @@
 /* What other modules may call for a fund's record. */
 #pragma once
 
-#include "safeguard-kind-private.h"
+#include "area/safeguard-kind-private.h"
 #include "safeguard-mapped-private.h"
 
 /* --- safeguard-kind-fund.c */

@@ -4,10 +4,12 @@
 #include "kinds/common/safeguard-case-events-private.h"
 #include "safeguard-task-outcomes-private.h"
 
+#include "area/safeguard-area-event-private.h"
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
 #include "safeguard-fund-ruling-private.h"
 #include "safeguard-outlook-private.h"
 #include "safeguard-unlisted-payers-private.h"
-#include "safeguard-unused-events-private.h"
 
 static SafeguardFields *
 describe (const SafeguardContext *context, const char *name, GError **error)

@@ -3,11 +3,14 @@
  */
 #include "safeguard-handles-internal.h"
 
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-result-private.h"
 #include "kinds/common/safeguard-acts-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-escalation-private.h"
 #include "safeguard-handle-policy-private.h"
 #include "safeguard-summary-notices-private.h"
+#include "safeguard-summary-step-private.h"
 #include "safeguard-text-private.h"
 
 /* A record has the ids of events, and a handle also accepts their other names. */

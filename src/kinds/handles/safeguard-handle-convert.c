@@ -2,11 +2,12 @@
 /* Converts what a subject handle was given to a temporary record. */
 #include "safeguard-handles-private.h"
 
+#include "area/safeguard-area-private.h"
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-plan-private.h"
 #include "kinds/common/safeguard-acts-private.h"
 #include "kinds/common/safeguard-case-events-private.h"
 #include "kinds/concern/safeguard-kind-concern-private.h"
-#include "safeguard-area-import-private.h"
-#include "safeguard-checklist-item-private.h"
 #include "safeguard-concern-endings-private.h"
 #include "safeguard-patterns-private.h"
 #include "safeguard-policy-casework-private.h"

@@ -3,6 +3,7 @@
  * a record does. */
 #include "safeguard-handles-internal.h"
 
+#include "area/safeguard-area-record-private.h"
 #include "kinds/common/safeguard-entry-names-private.h"
 #include "kinds/dispute/safeguard-kind-dispute-private.h"
 #include "safeguard-handle-policy-private.h"

@@ -2,6 +2,7 @@
 /* Opens and evaluates the temporary record behind a subject handle's answer. */
 #include "safeguard-handles-internal.h"
 
+#include "area/safeguard-area-record-private.h"
 #include "safeguard-policy-private.h"
 
 /* With no time, it is the end of the last event's day, or otherwise of the policy's. */

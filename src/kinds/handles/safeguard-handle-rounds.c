@@ -2,6 +2,8 @@
 /* Follows the timescales that start again, such as a second period of police protection. */
 #include "safeguard-handles-internal.h"
 
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-result-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-concern-endings-private.h"
 #include "safeguard-list-private.h"

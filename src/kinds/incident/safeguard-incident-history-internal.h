@@ -3,13 +3,11 @@
 #pragma once
 
 #include "safeguard-incident-internal.h"
-#include "safeguard-area-transfer-private.h"
+#include "area/safeguard-area-record-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-ids-private.h"
-#include "safeguard-plan-private.h"
 #include "safeguard-review-terms-private.h"
 #include "safeguard-thresholds-private.h"
-#include "safeguard-unused-events-private.h"
 
 #define AWARE "authority-aware"
 #define NOTIFIED "notification-sent"

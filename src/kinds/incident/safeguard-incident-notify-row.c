@@ -2,8 +2,7 @@
 /* Gives an incident's summary its main answer: whether to notify the national panel. */
 #include "safeguard-incident-internal.h"
 
-#include "safeguard-area-transfer-private.h"
-#include "safeguard-feed-notices-private.h"
+#include "area/safeguard-area-record-private.h"
 #include "safeguard-layers-place-private.h"
 #include "safeguard-review-checklist-private.h"
 #include "safeguard-review-terms-private.h"

@@ -2,9 +2,6 @@
 /* Finds entries that describe a child but give no id, in an incident whose other entries do. */
 #include "safeguard-incident-internal.h"
 
-#include "safeguard-plan-private.h"
-#include "safeguard-step-done-private.h"
-
 static constexpr char STEP[] = "identify-child";
 
 static gboolean

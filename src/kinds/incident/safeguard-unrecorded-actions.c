@@ -4,8 +4,7 @@
  * again. */
 #include "safeguard-incident-internal.h"
 
-#include "safeguard-area-request-private.h"
-#include "safeguard-plan-private.h"
+#include "area/safeguard-area-record-private.h"
 #include "safeguard-review-checklist-private.h"
 #include "safeguard-review-terms-private.h"
 #include "safeguard-text-private.h"

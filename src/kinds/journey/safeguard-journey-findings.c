@@ -2,9 +2,8 @@
 /* Gives a journey its findings about the stage, moves, missing steps and doubtful entries. */
 #include "safeguard-journey-view-internal.h"
 
-#include "safeguard-area-record-private.h"
+#include "area/safeguard-area-record-private.h"
 #include "safeguard-issue-private.h"
-#include "safeguard-plan-private.h"
 #include "safeguard-reckoning-private.h"
 
 #define MAX_NAMED 3

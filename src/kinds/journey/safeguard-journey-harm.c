@@ -2,8 +2,7 @@
 /* Gives a journey its findings about danger, and about reports of harm that nobody has answered. */
 #include "safeguard-journey-view-internal.h"
 
-#include "safeguard-area-record-private.h"
-#include "safeguard-checklist-item-private.h"
+#include "area/safeguard-area-record-private.h"
 #include "safeguard-phrase-private.h"
 
 static gboolean

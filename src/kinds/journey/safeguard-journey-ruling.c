@@ -4,9 +4,8 @@
 
 #include <string.h>
 
-#include "safeguard-area-record-private.h"
+#include "area/safeguard-area-record-private.h"
 #include "safeguard-at-once-private.h"
-#include "safeguard-checklist-item-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-finding-private.h"
 #include "safeguard-json-private.h"

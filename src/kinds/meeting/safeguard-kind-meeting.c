@@ -2,10 +2,9 @@
 /* The kind of record "meeting": who attended, whether it was quorate, and its votes. */
 #include "safeguard-meeting-internal.h"
 
+#include "area/safeguard-area-event-private.h"
 #include "kinds/common/safeguard-entry-names-private.h"
-#include "safeguard-actions-private.h"
 #include "safeguard-meeting-private.h"
-#include "safeguard-unused-events-private.h"
 #include "safeguard-vote-private.h"
 
 typedef struct

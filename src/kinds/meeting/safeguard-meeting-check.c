@@ -2,10 +2,11 @@
 /* Checks a change to the record of a meeting. */
 #include "safeguard-meeting-internal.h"
 
+#include "area/safeguard-area-event-private.h"
+#include "area/safeguard-area-private.h"
 #include "kinds/common/safeguard-entry-names-private.h"
 #include "kinds/common/safeguard-simple-file-private.h"
 #include "safeguard-compare-private.h"
-#include "safeguard-history-index-private.h"
 #include "safeguard-name-key-private.h"
 
 typedef struct

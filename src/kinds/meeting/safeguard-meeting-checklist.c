@@ -8,7 +8,7 @@
 #include "safeguard-meeting-summary-private.h"
 #include "safeguard-ruling-shared-summary-private.h"
 #include "safeguard-sitting-private.h"
-#include "safeguard-step-done-private.h"
+#include "safeguard-summary-step-private.h"
 #include "safeguard-vote-private.h"
 #include "safeguard-vote-steps-private.h"
 

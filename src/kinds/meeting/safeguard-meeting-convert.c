@@ -4,8 +4,9 @@
 
 #include <string.h>
 
+#include "area/safeguard-area-private.h"
+#include "area/safeguard-area-record-private.h"
 #include "kinds/common/safeguard-simple-file-private.h"
-#include "safeguard-area-record-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-request-keys-private.h"
 

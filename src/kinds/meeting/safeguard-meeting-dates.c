@@ -2,11 +2,8 @@
 /* Gives the entries in a meeting's minutes the date of the meeting, whenever they are typed. */
 #include "safeguard-meeting-internal.h"
 
-#include "safeguard-actions-private.h"
 #include "safeguard-document-write-private.h"
 #include "safeguard-event-fields-private.h"
-#include "safeguard-history-index-private.h"
-#include "safeguard-history-steal-private.h"
 
 /* An entry that is typed longer than this after its time shows that the clerk is writing up. */
 #define MAX_LIVE_DELAY G_TIME_SPAN_HOUR

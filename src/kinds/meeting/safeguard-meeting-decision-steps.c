@@ -4,10 +4,10 @@
 
 #include "kinds/common/safeguard-acts-private.h"
 #include "kinds/common/safeguard-simple-file-private.h"
-#include "safeguard-actions-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-meeting-private.h"
+#include "safeguard-summary-step-private.h"
 #include "safeguard-vote-steps-private.h"
 
 #define STEP_MISSING_VOTE "missing-vote"

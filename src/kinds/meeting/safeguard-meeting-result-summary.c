@@ -3,7 +3,6 @@
 #include "safeguard-meeting-internal.h"
 
 #include "kinds/common/safeguard-acts-private.h"
-#include "safeguard-actions-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-name-key-private.h"
 #include "safeguard-sitting-private.h"

@@ -2,7 +2,7 @@
 /* A meeting's attendance and decisions, as tables. */
 #include "safeguard-meeting-internal.h"
 
-#include "safeguard-actions-private.h"
+#include "area/safeguard-area-event-private.h"
 #include "safeguard-actors-partners-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-listing-private.h"
@@ -10,7 +10,6 @@
 #include "safeguard-name-key-private.h"
 #include "safeguard-offices-private.h"
 #include "safeguard-roster-private.h"
-#include "safeguard-step-done-private.h"
 #include "safeguard-vote-private.h"
 #include "safeguard-vote-steps-private.h"
 

@@ -4,7 +4,6 @@
 
 #include "safeguard-meeting-summary-private.h"
 #include "safeguard-name-key-private.h"
-#include "safeguard-unused-events-private.h"
 
 /* The answer if nobody had arrived late or left early. */
 static SafeguardQuorate

@@ -2,11 +2,10 @@
 /* Links each vote and decision of a record to the quorum at that time, and to its sign-offs. */
 #include "safeguard-meeting-internal.h"
 
+#include "area/safeguard-area-event-private.h"
 #include "kinds/common/safeguard-simple-file-private.h"
 #include "safeguard-name-key-private.h"
 #include "safeguard-sitting-private.h"
-#include "safeguard-step-done-private.h"
-#include "safeguard-unused-events-private.h"
 #include "safeguard-vote-steps-private.h"
 
 typedef struct

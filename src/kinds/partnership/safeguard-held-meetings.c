@@ -5,9 +5,9 @@
 
 #include <string.h>
 
+#include "area/safeguard-area-private.h"
 #include "kinds/common/safeguard-acts-private.h"
 #include "safeguard-action-plan-private.h"
-#include "safeguard-copy-id-private.h"
 #include "safeguard-duties-ruling-private.h"
 
 static char *

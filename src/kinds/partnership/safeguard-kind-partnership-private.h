@@ -2,7 +2,7 @@
 /* What other modules may call for a partnership's record. */
 #pragma once
 
-#include "safeguard-checklist-item-private.h"
+#include "area/safeguard-plan-private.h"
 
 #define SAFEGUARD_EVENT_DUTY_DONE "duty-done"
 /* A partnership's record gives no id for a meeting. So a date that it agreed, or a `duty-done`, is

@@ -2,6 +2,7 @@
 /* The kind of record "partnership": its posts, priorities and recurring duties. */
 #include "safeguard-partnership-internal.h"
 
+#include "area/safeguard-area-event-private.h"
 #include "kinds/common/safeguard-acts-private.h"
 #include "kinds/common/safeguard-entry-names-private.h"
 #include "safeguard-assurance-private.h"

@@ -2,10 +2,11 @@
 /* What the files of this folder share. No other module includes it. */
 #pragma once
 
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
 #include "kinds/common/safeguard-case-events-private.h"
 #include "safeguard-kind-partnership-private.h"
 #include "safeguard-listing-private.h"
-#include "safeguard-plan-private.h"
 #include "safeguard-team-duty-private.h"
 
 /* --- safeguard-kind-partnership.c */

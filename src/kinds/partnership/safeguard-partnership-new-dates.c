@@ -2,9 +2,9 @@
 /* The dates that the partners have agreed for their recurring duties. */
 #include "safeguard-partnership-internal.h"
 
+#include "area/safeguard-area-private.h"
 #include "kinds/common/safeguard-acts-private.h"
 #include "safeguard-clock-private.h"
-#include "safeguard-copy-id-private.h"
 #include "safeguard-duties-ruling-private.h"
 #include "safeguard-policy-processes-private.h"
 

@@ -4,7 +4,6 @@
 
 #include "safeguard-name-key-private.h"
 #include "safeguard-policy-processes-private.h"
-#include "safeguard-typed-entries-private.h"
 
 #define TYPES "safeguard-partnership-events"
 /* A work plan covers a year, so an older report is about an earlier plan. */

@@ -6,7 +6,6 @@
 #include "safeguard-governance-private.h"
 #include "safeguard-listing-table-private.h"
 #include "safeguard-name-key-private.h"
-#include "safeguard-unused-events-private.h"
 
 /* The strings are borrowed from the events. */
 typedef struct

@@ -3,7 +3,6 @@
 #include "safeguard-partnership-internal.h"
 
 #include "safeguard-name-key-private.h"
-#include "safeguard-typed-entries-private.h"
 
 /* The latest event of @type for each name that is still on its register, in date order. @unused
  * gets the endings that match no name, and may be NULL. (transfer container) */

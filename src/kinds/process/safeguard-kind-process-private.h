@@ -4,7 +4,7 @@
 
 #include <safeguard/safeguard.h>
 
-#include "safeguard-checklist-item-private.h"
+#include "area/safeguard-plan-private.h"
 #include "safeguard-typed-event-private.h"
 
 /* --- safeguard-process-courses.c */

@@ -2,11 +2,11 @@
 /* Decides whether a step with `chased` has waited too long. */
 #include "safeguard-process-internal.h"
 
+#include "area/safeguard-result-private.h"
 #include "kinds/common/safeguard-acts-private.h"
 #include "safeguard-act-keys-private.h"
 #include "safeguard-action-plan-private.h"
 #include "safeguard-clock-private.h"
-#include "safeguard-result-private.h"
 
 /* The new date that @event gives @act, or 0. An event that names no step is about any step. */
 static SafeguardDayNumber

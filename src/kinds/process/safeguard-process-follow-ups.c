@@ -2,9 +2,10 @@
 /* The tasks that bad news starts in a process, such as a review that finds things worse. */
 #include "safeguard-process-internal.h"
 
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-result-private.h"
 #include "kinds/common/safeguard-acts-private.h"
 #include "kinds/common/safeguard-entry-order-private.h"
-#include "safeguard-area-record-private.h"
 #include "safeguard-typed-event-private.h"
 
 typedef struct

@@ -2,8 +2,8 @@
 /* What the files of this folder share. No other module includes it. */
 #pragma once
 
+#include "area/safeguard-plan-private.h"
 #include "safeguard-kind-process-private.h"
-#include "safeguard-plan-private.h"
 
 /* --- safeguard-process-chase.c */
 

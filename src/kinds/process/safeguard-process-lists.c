@@ -2,11 +2,10 @@
 /* A step that is needed once for each name in a list, such as each board's approval. */
 #include "safeguard-process-internal.h"
 
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-result-private.h"
 #include "kinds/common/safeguard-acts-private.h"
-#include "safeguard-actions-private.h"
-#include "safeguard-area-record-private.h"
 #include "safeguard-name-key-private.h"
-#include "safeguard-typed-entries-private.h"
 
 #define AND " and "
 

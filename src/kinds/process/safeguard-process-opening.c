@@ -2,7 +2,8 @@
 /* Adds and checks the fields that packs give to the event that opens a process. */
 #include "safeguard-process-internal.h"
 
-#include "safeguard-typed-entries-private.h"
+#include "area/safeguard-area-event-private.h"
+#include "area/safeguard-result-private.h"
 
 static gboolean
 has_field (const SafeguardProcedure *procedure, const char *name)

@@ -4,9 +4,10 @@
  * traced again. */
 #include "safeguard-process-internal.h"
 
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-result-private.h"
 #include "kinds/common/safeguard-acts-private.h"
 #include "safeguard-act-keys-private.h"
-#include "safeguard-area-record-private.h"
 
 static gboolean
 has_urgent_step (const SafeguardProceedingRuling *ruling)

@@ -2,9 +2,11 @@
 /* Steps that come round again, such as a review, and the dates that people agree for them. */
 #include "safeguard-process-internal.h"
 
+#include "area/safeguard-area-event-private.h"
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-result-private.h"
 #include "kinds/common/safeguard-acts-private.h"
 #include "safeguard-act-keys-private.h"
-#include "safeguard-area-record-private.h"
 #include "safeguard-clock-private.h"
 #include "safeguard-reckoning-private.h"
 #include "safeguard-typed-event-private.h"

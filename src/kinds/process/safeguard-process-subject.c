@@ -2,8 +2,8 @@
 /* Says which process a record follows, and what that process is about. */
 #include "safeguard-kind-process-private.h"
 
+#include "area/safeguard-result-private.h"
 #include "safeguard-proceeding-private.h"
-#include "safeguard-result-private.h"
 
 static const SafeguardProcedure *
 find_procedure (SafeguardResult *result)

@@ -2,9 +2,10 @@
 /* Names the urgent steps that nobody did before a process closed. */
 #include "safeguard-process-internal.h"
 
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-result-private.h"
 #include "kinds/common/safeguard-acts-private.h"
 #include "kinds/common/safeguard-entry-order-private.h"
-#include "safeguard-area-record-private.h"
 #include "safeguard-clock-private.h"
 
 /* An act also counts if a later one implies it. */

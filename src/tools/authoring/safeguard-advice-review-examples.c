@@ -3,6 +3,8 @@
  * history, which may continue an earlier example. */
 #include "safeguard-advice-review-parts-private.h"
 
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
 #include "safeguard-error-parts-private.h"
 #include "safeguard-policy-private.h"
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "safeguard-advice-review-private.h"
-#include "safeguard-checklist-item-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-node-private.h"
 #include "safeguard-paper-private.h"
 
 /* What the chapters of the review share. Their wording and examples are in advice-review.yaml. */

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "safeguard-area-private.h"
 #include "safeguard-overview-private.h"
 
 /* A Word document for a practitioner to check libsafeguard's advice. After the @overview, its rows

@@ -2,6 +2,8 @@
 /* The review's rows for signs. Each is the answer to a new concern that has only that sign. */
 #include "safeguard-advice-review-parts-private.h"
 
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
 #include "safeguard-citation-label-private.h"
 #include "safeguard-level-ruling-private.h"
 #include "safeguard-summary-step-private.h"

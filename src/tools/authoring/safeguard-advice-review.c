@@ -2,14 +2,16 @@
 /* Puts the review together, starting with the advice that could do most harm if it were wrong. */
 #include "safeguard-advice-review-parts-private.h"
 
+#include "area/safeguard-area-private.h"
+#include "area/safeguard-plan-private.h"
 #include "safeguard-indicator-table-private.h"
+#include "safeguard-limit-screen-private.h"
 #include "safeguard-london-private.h"
 #include "safeguard-overlay-risks-private.h"
 #include "safeguard-paper-writers-private.h"
 #include "safeguard-patterns-private.h"
 #include "safeguard-search-private.h"
 #include "safeguard-step-wording-private.h"
-#include "safeguard-limit-screen-private.h"
 
 #define WORDING "/org/safeguard/defaults/advice-review.yaml"
 #define HOUR_OF_EXAMPLES 10

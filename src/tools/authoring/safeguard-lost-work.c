@@ -2,8 +2,10 @@
 /* Finds the work and warnings that a change of policy weakens, each with a short history. */
 #include "safeguard-lost-work-private.h"
 
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
 #include "kinds/concern/safeguard-kind-concern-private.h"
-#include "safeguard-checklist-item-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-replay-private.h"
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "safeguard-area-record-private.h"
+#include "area/safeguard-area-private.h"
 
 /* One invented case, kept under two policies at once. tests/histories/case.py explains the moves.
  */

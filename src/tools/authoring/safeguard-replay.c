@@ -2,11 +2,10 @@
 /* Plays an invented history under two policies. */
 #include "safeguard-replay-private.h"
 
-#include "safeguard-area-request-private.h"
-#include "safeguard-checklist-item-private.h"
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
 #include "safeguard-list-private.h"
-#include "safeguard-step-done-private.h"
-#include "safeguard-variant-fields-private.h"
 
 #define START "2025-03-03T09:00"
 

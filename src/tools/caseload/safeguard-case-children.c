@@ -4,8 +4,8 @@
 
 #include <string.h>
 
+#include "area/safeguard-area-private.h"
 #include "safeguard-cell-private.h"
-#include "safeguard-list-omissions-private.h"
 
 static guint32
 find_or_add (SafeguardCaseRows *self, const char *id)

@@ -3,9 +3,9 @@
  * as for a census. Their open duties are the records' own tasks. */
 #pragma once
 
+#include "area/safeguard-area-private.h"
 #include "loader/safeguard-loader-private.h"
 #include "safeguard-case-rows-private.h"
-#include "safeguard-list-omissions-private.h"
 
 typedef struct _SafeguardCaseConcerns
 {

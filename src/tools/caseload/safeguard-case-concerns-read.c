@@ -4,7 +4,8 @@
 
 #include <string.h>
 
-#include "safeguard-area-record-private.h"
+#include "area/safeguard-area-private.h"
+#include "area/safeguard-area-record-private.h"
 #include "safeguard-extract-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-out-of-date-private.h"

@@ -5,9 +5,9 @@
 
 #include <string.h>
 
+#include "area/safeguard-area-private.h"
 #include "safeguard-compare-private.h"
 #include "safeguard-issue-private.h"
-#include "safeguard-list-omissions-private.h"
 
 /* Further issues are only counted. */
 #define MAX_TOLD 1000

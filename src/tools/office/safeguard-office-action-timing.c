@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-office-action-timing-private.h"
 
+#include "area/safeguard-area-private.h"
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
 #include "kinds/meeting/safeguard-kind-meeting-private.h"
 #include "links/safeguard-links-private.h"
 #include "safeguard-action-plan-private.h"
-#include "safeguard-area-record-private.h"
-#include "safeguard-checklist-item-private.h"
-#include "safeguard-copy-id-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-name-key-private.h"
 #include "safeguard-office-stored-private.h"

@@ -2,6 +2,8 @@
 /* Loads stored records, and adds the disputes to those from a business unit's tables. */
 #include "safeguard-office-private.h"
 
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
 #include "kinds/dispute/safeguard-kind-dispute-private.h"
 #include "links/safeguard-links-private.h"
 #include "loader/safeguard-loader-private.h"
@@ -9,7 +11,6 @@
 #include "safeguard-ledger-private.h"
 #include "safeguard-office-organisations-private.h"
 #include "safeguard-office-stored-readers-private.h"
-#include "safeguard-record-overlays-private.h"
 #include "safeguard-record-private.h"
 
 typedef struct

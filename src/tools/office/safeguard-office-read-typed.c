@@ -2,15 +2,16 @@
 /* Fills the year's own tables from the fields that packs mark with `in-year`. */
 #include "safeguard-office-typed-private.h"
 
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
 #include "kinds/process/safeguard-kind-process-private.h"
-#include "safeguard-area-record-private.h"
 #include "safeguard-error-parts-private.h"
 #include "safeguard-feed-mark-private.h"
 #include "safeguard-ledger-private.h"
 #include "safeguard-office-stored-private.h"
 #include "safeguard-proceeding-private.h"
 #include "safeguard-string-chunk-printf-private.h"
-#include "safeguard-typed-entries-private.h"
 
 /* The values of one event, or of all the events of a process, by their use. */
 typedef struct

@@ -2,11 +2,12 @@
 /* Evaluates a stored record once all its events have happened. */
 #include "safeguard-office-stored-private.h"
 
+#include "area/safeguard-area-private.h"
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-result-private.h"
 #include "kinds/fund/safeguard-kind-fund-private.h"
-#include "safeguard-area-record-private.h"
 #include "safeguard-event-fields-private.h"
-#include "safeguard-feed-log-private.h"
-#include "safeguard-result-private.h"
+#include "safeguard-governance-private.h"
 
 SafeguardResult *
 safeguard_office_evaluate_stored (SafeguardAreaRecord *record, GError **error)

@@ -2,11 +2,11 @@
 /* Says whose figure an indicator is, if councils share the report or agencies share the measure. */
 #include "safeguard-report-providers-private.h"
 
+#include "area/safeguard-result-private.h"
 #include "safeguard-name-key-private.h"
 #include "safeguard-partner-ids-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-report-labels-private.h"
-#include "safeguard-result-private.h"
 
 static gboolean
 has_several_councils (const SafeguardYearRecords *records)

@@ -2,9 +2,9 @@
 /* Finds the figures that a feed's rejected rows could change, so that those are withheld. */
 #include "safeguard-report-rejected-rows-private.h"
 
+#include "area/safeguard-result-private.h"
 #include "kinds/process/safeguard-kind-process-private.h"
 #include "safeguard-office-stored-private.h"
-#include "safeguard-typed-entries-private.h"
 
 /* The tables that each kind of record adds to. A rejected row may have the wrong type or date, so
  * it could belong in any of them, and in any year. */

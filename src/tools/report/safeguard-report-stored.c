@@ -2,6 +2,8 @@
 /* The tables that come from stored records' own results at the end of the year. */
 #include "safeguard-report-stored-private.h"
 
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
 #include "kinds/process/safeguard-kind-process-private.h"
 #include "safeguard-actors-partners-private.h"
 #include "safeguard-audit-private.h"
@@ -11,7 +13,6 @@
 #include "safeguard-office-stored-private.h"
 #include "safeguard-office-typed-private.h"
 #include "safeguard-partnership-private.h"
-#include "safeguard-recommendations-private.h"
 #include "safeguard-report-labels-private.h"
 #include "safeguard-year-area-records-private.h"
 

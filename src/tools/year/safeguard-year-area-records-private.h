@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "area/safeguard-plan-private.h"
 #include "kinds/dispute/safeguard-kind-dispute-private.h"
-#include "safeguard-checklist-item-private.h"
-#include "safeguard-result-private.h"
 #include "safeguard-year-rules-private.h"
 
 /* A row of a sheet is evaluated as a SafeguardAreaRecord, so that it gets the same due dates and

@@ -2,8 +2,9 @@
 /* Finds a year's spending budget, in a budget sheet or a stored fund. */
 #include "safeguard-year-area-records-private.h"
 
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
 #include "safeguard-fund-ruling-private.h"
-#include "safeguard-plan-private.h"
 
 static int
 compare_purposes (gconstpointer a, gconstpointer b)

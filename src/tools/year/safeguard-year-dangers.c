@@ -2,9 +2,10 @@
 /* The stored records whose results say that a child is, or may be, in danger or at risk. */
 #include "safeguard-year-area-records-private.h"
 
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
 #include "kinds/common/safeguard-stored-note-private.h"
 #include "safeguard-list-private.h"
-#include "safeguard-plan-private.h"
 #include "safeguard-summary-answer-private.h"
 #include "safeguard-task-private.h"
 

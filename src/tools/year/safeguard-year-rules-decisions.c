@@ -2,13 +2,14 @@
 /* Decisions: whether a vote was carried, and whose decision it was. */
 #include "safeguard-year-area-records-private.h"
 
-#include "safeguard-area-private.h"
-#include "safeguard-area-record-private.h"
+#include "area/safeguard-area-private.h"
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-plan-private.h"
 #include "safeguard-assurance-rules-private.h"
+#include "safeguard-governance-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-rights-private.h"
 #include "safeguard-vote-private.h"
-#include "safeguard-governance-private.h"
 
 static gboolean
 is_agreed_by_all (const SafeguardYearDecision *decision, guint n_partners)

@@ -3,7 +3,9 @@
  * dispute record with two events, "raised" and "resolved". */
 #include "safeguard-year-area-records-private.h"
 
+#include "area/safeguard-result-private.h"
 #include "safeguard-escalation-private.h"
+#include "safeguard-governance-private.h"
 #include "safeguard-proceeding-private.h"
 
 /* A logged dispute is about a child, unless the sheet says that it is about the partnership. */

@@ -4,6 +4,8 @@
  * records whether it was done. */
 #include "safeguard-year-rules-private.h"
 
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
 #include "kinds/partnership/safeguard-kind-partnership-private.h"
 #include "safeguard-clock-rounds-private.h"
 #include "safeguard-duties-ruling-private.h"
@@ -11,7 +13,6 @@
 #include "safeguard-list-private.h"
 #include "safeguard-office-stored-private.h"
 #include "safeguard-owner-reader-private.h"
-#include "safeguard-plan-private.h"
 #include "safeguard-reckoning-private.h"
 #include "safeguard-record-private.h"
 

@@ -3,12 +3,14 @@
  * or signed, so no audit exceptions are reported. */
 #include "safeguard-year-area-records-private.h"
 
-#include "safeguard-area-private.h"
-#include "safeguard-area-record-private.h"
+#include "area/safeguard-area-private.h"
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-plan-private.h"
+#include "area/safeguard-result-private.h"
+#include "safeguard-fund-ruling-private.h"
 #include "safeguard-funding-private.h"
 #include "safeguard-ledger-private.h"
 #include "safeguard-names-private.h"
-#include "safeguard-fund-ruling-private.h"
 
 /* The heading with this name, or the only spending heading, or otherwise @purpose. Borrowed. */
 static const char *

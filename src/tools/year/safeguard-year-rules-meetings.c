@@ -2,8 +2,9 @@
 /* Whether meetings were quorate, from evaluating each as a record of the area. */
 #include "safeguard-year-area-records-private.h"
 
-#include "safeguard-area-private.h"
-#include "safeguard-area-record-private.h"
+#include "area/safeguard-area-private.h"
+#include "area/safeguard-area-record-private.h"
+#include "area/safeguard-plan-private.h"
 #include "safeguard-meeting-private.h"
 #include "safeguard-year-quorum-private.h"
 

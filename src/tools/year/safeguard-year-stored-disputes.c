@@ -3,9 +3,9 @@
  * of every stage. */
 #include "safeguard-year-area-records-private.h"
 
+#include "area/safeguard-plan-private.h"
 #include "kinds/dispute/safeguard-kind-dispute-private.h"
 #include "safeguard-office-stored-private.h"
-#include "safeguard-plan-private.h"
 
 #define DANGER "A child is at immediate risk"
 #define SUGGESTED_DANGER "A child may be at immediate risk"

@@ -2,8 +2,8 @@
 /* Sums, counts and lists the fields that packs mark with `in-year`. */
 #include "safeguard-year-totals-private.h"
 
+#include "area/safeguard-result-private.h"
 #include "safeguard-ledger-private.h"
-#include "safeguard-typed-entries-private.h"
 #include "safeguard-year-subjects-private.h"
 
 static void

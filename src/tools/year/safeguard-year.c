@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The public API for reading a business unit's records and getting their position on a date. */
+#include "area/safeguard-area-private.h"
 #include "safeguard-job-private.h"
+#include "safeguard-json-large-private.h"
 #include "safeguard-ledger-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-office-files-private.h"
-#include "safeguard-year-answers-private.h"
-#include "safeguard-json-large-private.h"
-#include "safeguard-area-private.h"
 #include "safeguard-office-stored-private.h"
+#include "safeguard-year-answers-private.h"
 
 /**
  * SafeguardYear:
