@@ -567,7 +567,7 @@ void safeguard_brief_init (SafeguardBrief *self, SafeguardResult *result);
 /* --- safeguard-free-text.c */
 
 /* The check that a record needs if its text may describe harm or danger. `step-done` ends it. A
- * record with an event that rules out danger uses safeguard-text-danger-private.h for danger. */
+ * record with an event that rules out danger uses safeguard-text-danger.c for danger. */
 
 /* Finds the readings that need a check. Call it while the history has all its events. */
 void safeguard_free_text_read (SafeguardResult *result);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Indexes a record's entries by where they were first made.
  *
- * safeguard-copy-id-private.h gives the layout of a copy's id. Ids outlast erasure, so its digest
+ * safeguard-copy-id.c gives the layout of a copy's id. Ids outlast erasure, so its digest
  * must never cover content.
  *
  * The digest covers the time when the entry was recorded, which changes if its record is rebuilt.

@@ -65,7 +65,7 @@ def split_namesakes(names):
 def commands(root, language, names, cache):
     """Yields each command, the files that it checks and the folder that it runs in."""
     if language == 'c':
-        folders = (root / 'include', *sorted({path.parent for path in (root / 'src').rglob('*.h')}))
+        folders = (root / 'include', root / 'src', *sorted({path.parent for path in (root / 'src').rglob('*.h')}))
         copies = pathlib.Path(cache) / 'sources'
         for name in names:
             used_declarations.copy(root / name, copies / name, folders)

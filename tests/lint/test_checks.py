@@ -19,6 +19,7 @@ import check_hidden_data
 import check_limits
 import check_linters
 import check_links
+import check_modules
 import check_symbols
 import check_texts
 import check_releases
@@ -452,6 +453,23 @@ class Linters(unittest.TestCase):
         names, said = self.said_of('javascript', src__old_js=wrong, src__new_js=wrong)
         self.assertEqual(names, ['src/new.js'])
         self.assertRegex(said, r'src/new.js\n +1:7 .* no-unused-vars\n +1:17 .* no-undef\n')
+
+
+class Modules(unittest.TestCase):
+    HOMES = {'safeguard-feed-private.h': 'feed', 'safeguard-feed-internal.h': 'feed'}
+
+    def test_an_include_from_outside_names_the_interface(self):
+        for folder, included, n_complaints in (
+                ('src/door', 'feed/safeguard-feed-private.h', 0), ('src/door', 'safeguard-feed-private.h', 1),
+                ('src/door', 'feed/safeguard-feed-internal.h', 1), ('src/feed', 'safeguard-feed-internal.h', 0)):
+            complaints = list(check_modules.check_includes(folder, f'#include "{included}"\n', self.HOMES))
+            self.assertEqual(len(complaints), n_complaints, (folder, included))
+
+    def test_a_module_has_one_interface(self):
+        for module, names, n_complaints in (
+                ('feed', self.HOMES, 0), ('feed', ['a-private.h', 'b-private.h'], 1), ('feed', ['a.h'], 1),
+                ('area', ['a-private.h', 'b-private.h'], 0), ('feed', [f'{name}-internal.h' for name in 'abc'], 1)):
+            self.assertEqual(len(list(check_modules.check_headers(module, names))), n_complaints, names)
 
 
 if __name__ == '__main__':
