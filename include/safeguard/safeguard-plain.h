@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The JSON door in a few functions of plain C, without GLib in sight: for every language that can
- * call a C function. What is asked and answered is in the manual of the JSON door.
+/* The JSON interface as plain C functions, with no GLib types, for any language that can call C.
+ * The manual describes the requests and answers. A door is an open set of packs.
  *
  *     int64_t door = safeguard_plain_open (NULL);
  *     char *answer = safeguard_plain_answer (door, "{\"safeguard-request\": 1, ...}");
@@ -10,7 +10,7 @@
  *     safeguard_plain_free (answer);
  *     safeguard_plain_close (door);
  *
- * All texts are UTF-8. Any number of threads may call any of these at once. Since 1.1. */
+ * All text is UTF-8. Several threads may call these functions at once. Since 1.1. */
 
 #include <stdint.h>
 
@@ -27,26 +27,26 @@ extern "C"
 #define SAFEGUARD_PLAIN __attribute__ ((visibility ("default")))
 #endif
 
-  /* Opens a door to the packs that come with the library, those that are installed on this machine,
-   * and your own: @packs has a file or a folder a line, or is NULL. Returns its number, which is
-   * never given again; 0 if a pack cannot be read, and then safeguard_plain_last_error() says why.
-   */
+  /* Opens a door with the bundled packs, any that are installed on this machine, and your own.
+   * @packs has one file or folder on each line, or is NULL. Returns the door's number, which is
+   * never used again. If a pack cannot be read, it returns 0, and safeguard_plain_last_error() says
+   * why. */
   SAFEGUARD_PLAIN int64_t safeguard_plain_open (const char *packs);
 
-  /* The same with the published packs of one @version, such as "2026.12.26", and no newer ones; 0
-   * too if that version is not held. With NULL it is safeguard_plain_open(), which takes the
-   * version from the variable SAFEGUARD_PACKS_VERSION, if that is set. Since 1.2. */
+  /* The same, with the published packs of one @version, such as "2026.12.26", and no newer ones. It
+   * also returns 0 if the library does not have that version. If @version is NULL, it uses the
+   * environment variable SAFEGUARD_PACKS_VERSION, as safeguard_plain_open() does. Since 1.2. */
   SAFEGUARD_PLAIN int64_t safeguard_plain_open_pinned (const char *packs, const char *version);
 
-  /* Answers a request, both as JSON. What cannot be answered is {"error": {...}}. Returns a text
-   * that is yours, for safeguard_plain_free(); NULL if no such door is open or @request is NULL,
-   * and then safeguard_plain_last_error() says so. */
+  /* Answers a JSON request with JSON. If the request fails, the answer is {"error": {...}}. Free
+   * the answer with safeguard_plain_free(). Returns NULL if the door is not open or @request is
+   * NULL, and then safeguard_plain_last_error() says why. */
   SAFEGUARD_PLAIN char *safeguard_plain_answer (int64_t door, const char *request);
 
-  /* Answers a request whose verb reads files, such as "year": @data has the bytes of
-   * @n_files of them, one after the other, and @sizes how many each has. They are read where they
-   * are and no longer than this call. @watch is told how many of all bytes have been read, on this
-   * thread, and stops the reading by returning anything but 0; it may be NULL. Else as
+  /* Answers a request that reads files, such as "year". @data has the bytes of @n_files files, one
+   * after another, and @sizes has the size of each. The bytes are not copied, and are used only
+   * during this call. @watch may be NULL. It is called on this thread with the bytes read so far
+   * and the total, and can return a value other than 0 to stop. Otherwise it is the same as
    * safeguard_plain_answer(). Since 1.2. */
   SAFEGUARD_PLAIN char *
   safeguard_plain_answer_files (int64_t door,
@@ -57,7 +57,7 @@ extern "C"
                                 int (*watch) (int64_t read, int64_t all, void *user),
                                 void *user);
 
-  /* Another name of safeguard_plain_answer_files(). Since 1.2. */
+  /* The old name of safeguard_plain_answer_files(). Since 1.2. */
   SAFEGUARD_PLAIN char *
   safeguard_plain_caseload (int64_t door,
                             const char *request,
@@ -119,8 +119,8 @@ extern "C"
    * @earlier is its text at that time, and needs no events. It may be NULL if no "x-" member has
    * been set since. @now is the current time in ISO 8601, or NULL for the real time.
    *
-   * Returns {"revision": NUMBER}, or {"error": {...}} with "danger" if the record reports any. Else
-   * as safeguard_plain_answer(). Since 1.9. */
+   * Returns {"revision": NUMBER}, or {"error": {...}} with "danger" if the record reports any.
+   * Otherwise it is the same as safeguard_plain_answer(). Since 1.9. */
   SAFEGUARD_PLAIN char *safeguard_plain_save_record (int64_t door,
                                                      const char *path,
                                                      const char *record,
@@ -128,15 +128,15 @@ extern "C"
                                                      int64_t earlier_revision,
                                                      const char *now);
 
-  /* Frees an answer. NULL is nothing. */
+  /* Frees an answer. It does nothing with NULL. */
   SAFEGUARD_PLAIN void safeguard_plain_free (char *answer);
 
-  /* Why the last call on this thread returned 0 or NULL, as {"error": {...}}; NULL if none did. The
-   * text stays until the next call on this thread. */
+  /* Says why the last call on this thread returned 0 or NULL, as {"error": {...}}. Returns NULL if
+   * that call succeeded. The text is valid until the next call on this thread. */
   SAFEGUARD_PLAIN const char *safeguard_plain_last_error (void);
 
-  /* Closes a door; an answer that is being made is still given. A number that is not open is
-   * nothing. */
+  /* Closes a door. A request that has already started still gets its answer. It does nothing if the
+   * door is not open. */
   SAFEGUARD_PLAIN void safeguard_plain_close (int64_t door);
 
   /* The version of the library, such as "1.2.0". Every answer has it too. Since 1.2. */
