@@ -327,6 +327,19 @@ class OpenWorkTest(TablesTest):
         self.assertIn('referral-end-2026-08-17', self.list_types('001003'))
         self.assertNotIn(('001003', 'assessment'), self.list_work(TUESDAY))
 
+    def test_another_broken_line_does_not_keep_a_reopened_case_closed(self):
+        # A broken last line would hold the night.
+        self.tables['cin_episodes'].insert(1, '90,001003,2024-01-08,Assessment,N,RC8,2024-03-01,1'.split(','))
+        self.tables['contacts'].insert(1, '90,001003,2026-10-20,'.split(','))
+        self.set('cin_episodes', '13', 'close_date', '2026-11-02')
+        self.load()
+        self.set('cin_episodes', '13', 'close_date', '')
+        for table, key in ('cin_visits', '32'), ('cin_episodes', '90'), ('contacts', '90'):
+            next(row for row in self.tables[table] if row[0] == key).extend(['moved', 'away'])
+        self.load(at=TUESDAY, status=1)
+        self.assertIn(('001003', 'assessment'), self.list_work(TUESDAY))
+        self.assertIn('referral-end-2024-01-08', self.list_types('001003'))
+
     def test_cleared_return_counts_although_the_childs_visit_is_unread(self):
         self.add('missing', '67,001007,2026-11-06,Missing,2026-11-07,,')
         self.load()
