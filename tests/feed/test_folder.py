@@ -39,6 +39,14 @@ class FolderTest(unittest.TestCase):
             for twin in record, record.to_typed():
                 self.assertEqual('strategy-discussion' in work(twin), is_news, name)
 
+    def test_a_report_is_news_although_every_row_of_the_first_load_has_changed(self):
+        lines = ['record,id,type,at,sexual-abuse', *(f'{row},' for row in ROWS[1:])]
+        self.sync([*lines, f'k,b,referral-received,{day(40)},'], ago=5, not_held=['step-done', 'strategy-discussion'])
+        self.sync([*lines, f'k,b,referral-received,{day(41)},', f'k,a,facts,{day(12)},yes'])
+        record = area().load((self.folder / 'k.json').read_text())
+        for twin in record, record.to_typed():
+            self.assertIn('strategy-discussion', work(twin))
+
     def test_a_held_night_is_released_by_its_code(self):
         self.sync(ROWS)
         report = self.sync(ROWS[:2])
