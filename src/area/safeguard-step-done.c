@@ -200,13 +200,17 @@ safeguard_step_done_names_retracted (const SafeguardResult *result, SafeguardEve
   const char *step = safeguard_event_peek_particular (event, SAFEGUARD_FIELD_STEP);
   const char *mark = step != NULL ? strchr (step, '@') : NULL;
 
-  for (guint i = 0; mark != NULL && i < result->log->len; i++)
-    if (safeguard_event_is_of_type (result->log->pdata[i], SAFEGUARD_EVENT_RETRACTED)
-        && g_strcmp0 (
-               safeguard_event_peek_particular (result->log->pdata[i], SAFEGUARD_FIELD_CORRECTS),
-               mark + 1)
-               == 0)
-      return TRUE;
+  for (guint i = result->log->len; mark != NULL && i-- > 0;)
+    {
+      SafeguardEvent *later = result->log->pdata[i];
+      const char *target = safeguard_event_peek_particular (later, SAFEGUARD_FIELD_CORRECTS);
+
+      if (g_strcmp0 (safeguard_event_get_id (later), safeguard_event_get_id (event)) == 0)
+        break;
+      if (safeguard_event_is_of_type (later, SAFEGUARD_EVENT_RETRACTED)
+          && g_strcmp0 (target, mark + 1) == 0)
+        return TRUE;
+    }
 
   return FALSE;
 }

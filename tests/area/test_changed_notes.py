@@ -365,7 +365,7 @@ class WrongPupil(unittest.TestCase):
             record.add('step-done', at='2027-01-27', step=step)
             record.retract('n1', 'Wrong pupil')
             self.assertNotIn('no effect', record.evaluate().to_json(), kind)
-            record.add('step-done', at='2027-01-27', step='check-text@n9')
+            record.add('step-done', at='2027-01-27', step='chek-text@n1')
             self.assertIn('no effect', record.evaluate().to_json(), kind)
 
     def test_a_note_that_was_entered_in_error_is_checked_only_for_danger(self):
