@@ -658,8 +658,6 @@ void safeguard_checklist_item_take_outcomes (SafeguardChecklistItem *self, GList
 /* Writes the member `fields`, which says what the item's event is about. */
 void safeguard_item_parts_write_fields (const SafeguardItemParts *parts, SafeguardJson *json);
 
-/* --- safeguard-plan.c */
-
 /* --- for the views */
 
 /* @summary starts as a copy of the answer. */
@@ -679,8 +677,6 @@ SafeguardFields *safeguard_step_done_describe (const SafeguardPlan *plan);
 void safeguard_step_done_apply (SafeguardPlan *plan);
 
 /* --- actions */
-
-/* --- events */
 
 /* Takes the events out of the history of a new @result, and sets its actions. */
 void safeguard_actions_read (SafeguardResult *result);

@@ -252,8 +252,6 @@ void safeguard_minutes_add_vote (SafeguardComposer *self,
                                  SafeguardEvent *event,
                                  GHashTable *done);
 
-/* --- record sections */
-
 /* --- the parts of the document `record`, which a pack's documents can also have */
 
 /* Sets the title to @name and what the record is about, and shows any danger. */

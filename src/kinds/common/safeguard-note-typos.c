@@ -5,7 +5,6 @@
 
 #include <string.h>
 
-
 /* Whether two stored readings or suggestions are the same, apart from the words that they quote. */
 static gboolean
 means_the_same (const SafeguardNode *one, const SafeguardNode *other)
