@@ -22,7 +22,8 @@ PADDING = {'x-padding': 'x' * 2000}  # Only a long record is kept.
 PAYER, HEADING = ('police', 'police', 'Elm Trust'), ('Room hire', 'Printing', 'training')
 SOME, TYPO = (None, 1, 2, 5, 9), {'reason': 'Typo'}
 FUND_CHAINS = (
-    {'pledged': {'from': PAYER, 'years': (1, 1, 2), 'pence': (0, 9, 20)}, 'received': {'from': PAYER},
+    {'pledged': {'from': PAYER, 'years': (1, 1, 2), 'pence': (0, 9, 20), 'replaces': ('no', 'no', 'yes')},
+     'received': {'from': PAYER},
      'due': {'from': PAYER, 'pence': SOME}, 'waived': {'from': PAYER, 'pence': SOME},
      'corrected': {'entry': ('pledged', 'due', 'received', 'waived', 'corrected'), **TYPO}},
     {'committed': {'heading': 'training', 'pence': (9, 20)}, 'paid': {'commitment': 'committed'},
@@ -32,7 +33,8 @@ FUND_CHAINS = (
      'case-refused': {'case': 'case-submitted', 'pence': None}},
     {'reserved': {'heading': 'training'}, 'reservation-posted': {'reservation': 'reserved'},
      'reservation-voided': {'reservation': 'reserved', 'pence': None}},
-    {'reserve-added': {'reserve': 'review-reserve'}, 'reserve-drawn': {'reserve': 'review-reserve'},
+    {'reserve-added': {'reserve': 'review-reserve', 'from-balance': ('no', 'no', 'yes')},
+     'reserve-drawn': {'reserve': 'review-reserve'},
      'corrected': {'entry': ('reserve-added', 'reserve-drawn'), **TYPO}},
     {'review-started': {'review': tuple('ABCD')}, 'review-ended': {'review': tuple('ABCD'), 'pence': None}},
     {'spent': {'heading': HEADING}, 'budgeted': {'heading': (*HEADING, 'Stalls')}, 'received': {'heading': 'Stalls'},
