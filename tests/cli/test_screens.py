@@ -28,6 +28,12 @@ def as_list(drawn):
     return re.sub(r'^  then +', '- ', drawn, flags=re.M)
 
 
+def with_whole_steps(answer):
+    """A list gives each step's own words, and not those that follow the headline."""
+    steps = [{key: step[key] for key in step if key != 'after_headline'} for step in answer['summary']['steps']]
+    return {**answer, 'summary': {**answer['summary'], 'steps': steps}}
+
+
 class ScreensTest(test_conformance.ConformanceTest):
     def assert_prints(self, asked, answer):
         """Questions that do not fit on the first screen must be counted there, and shown with --explain."""
@@ -38,7 +44,7 @@ class ScreensTest(test_conformance.ConformanceTest):
             for question in summary['questions'][n_shown:]:
                 self.assertIn(question['ask'], words(self.text(*asked, '--explain')))
             answer = {**answer, 'summary': {**summary, 'questions': summary['questions'][:n_shown]}}
-        drawn = as_list(draw(answer)) if '\n- ' in printed else draw(answer)
+        drawn = as_list(draw(with_whole_steps(answer))) if '\n- ' in printed else draw(answer)
         expected = words(re.sub(r'(more steps?) on the checklist', r'\1 (see --explain)', drawn))
         self.assertEqual(words(printed)[:len(expected)], expected)
 
