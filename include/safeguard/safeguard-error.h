@@ -62,7 +62,7 @@ G_BEGIN_DECLS
  * @SAFEGUARD_ERROR_UNKNOWN_CLAUSE: the policy has no clause of that name for its fund
  * @SAFEGUARD_ERROR_UNKNOWN_REQUEST: the log of information requests does not have that request
  * @SAFEGUARD_ERROR_UNKNOWN_ENTRY: a fund has no entry, reservation, business case or commitment of
- * that name
+ *   that name
  * @SAFEGUARD_ERROR_UNKNOWN_SECTION: a citation names a section that its source does not list
  * @SAFEGUARD_ERROR_UNKNOWN_EDITION: neither an area nor an edition has that name
  * @SAFEGUARD_ERROR_NO_EDITION: no edition for the area is in force on that day
@@ -80,13 +80,13 @@ G_BEGIN_DECLS
  * @SAFEGUARD_ERROR_FILE_UNREADABLE: a file could not be opened or read
  * @SAFEGUARD_ERROR_LOOSER_TIMESCALE: a time limit is longer than the one that it overrides
  * @SAFEGUARD_ERROR_TIMESCALE_CIRCLE: a timescale counts from its own due date, directly or through
- * others
+ *   others
  * @SAFEGUARD_ERROR_UNREACHABLE_STAGE: nothing leads into a stage of a procedure
  * @SAFEGUARD_ERROR_STAGE_CIRCLE: a procedure's stages form a loop
  * @SAFEGUARD_ERROR_STAGE_WITHOUT_HOLDER: nobody is responsible for a stage, either at all or after
- * some date
+ *   some date
  * @SAFEGUARD_ERROR_CHECK_INCOMPLETE: some rules were not checked, because they depend on rules with
- * errors or there are too many to compare
+ *   errors or there are too many to compare
  * @SAFEGUARD_ERROR_NEWER_LIBRARY: a pack needs a newer version of the library
  * @SAFEGUARD_ERROR_NOT_ENDORSED: nobody has endorsed the pack's interpretation of a document
  * @SAFEGUARD_ERROR_CONTACT_NOT_CHECKED: nobody has checked a telephone number or an address
@@ -95,7 +95,7 @@ G_BEGIN_DECLS
  * @SAFEGUARD_ERROR_DAY_NOT_GIVEN: an area was given with no date
  * @SAFEGUARD_ERROR_UNKNOWN_GAP: a rule names, or a pack decides, a gap that is not declared
  * @SAFEGUARD_ERROR_UNKNOWN_READING: a gap's interpretations differ from those in the rules that
- * name it
+ *   name it
  * @SAFEGUARD_ERROR_UNKNOWN_PLACE: a gap refers to a place that is not in the pack
  * @SAFEGUARD_ERROR_CONTRADICTING_ROWS: two rows give different answers for the same facts
  * @SAFEGUARD_ERROR_RULE_CIRCLE: rules refer to each other in a loop
@@ -109,12 +109,12 @@ G_BEGIN_DECLS
  * @SAFEGUARD_ERROR_CONDITION_WITHOUT_EFFECT: a gap has a condition that no result uses
  * @SAFEGUARD_ERROR_IMPOSSIBLE_ANSWER: an answer to a gap has an effect that cannot be applied
  * @SAFEGUARD_ERROR_CLOCK_OUT_OF_REACH: a timescale waits for an event that its kind of record
- * cannot have
+ *   cannot have
  * @SAFEGUARD_ERROR_TIMESCALE_SWITCHED_OFF: a layer has switched off that timescale
  * @SAFEGUARD_ERROR_NAMED_RULE_SWITCHED_OFF: a layer switches off a timescale that rules name
  * @SAFEGUARD_ERROR_LEVEL_WITHOUT_ROW: no row gives that level
  * @SAFEGUARD_ERROR_INCOMPARABLE_TIMESCALE: a time limit uses different days or a different start
- * from the one that it overrides
+ *   from the one that it overrides
  * @SAFEGUARD_ERROR_UNKNOWN_ANSWER: a decision on a gap is not one of its answers
  * @SAFEGUARD_ERROR_ANSWER_WITHOUT_EFFECT: an answer to a gap has no effect
  * @SAFEGUARD_ERROR_NOT_SIGNED: a pack has no signature, and only signed packs are allowed
@@ -124,31 +124,31 @@ G_BEGIN_DECLS
  * @SAFEGUARD_ERROR_FILE_UNWRITABLE: a file could not be written
  * @SAFEGUARD_ERROR_NOT_COMPARABLE: two results do not answer the same question
  * @SAFEGUARD_ERROR_GAP_NOT_TOLD: a pack declares a gap that no result reports
- * @SAFEGUARD_ERROR_NARROWED_DUTY: a pack's conditions for a duty are stricter than the law's;
- * Since: 1.2
- * @SAFEGUARD_ERROR_PACKS_NOT_HELD: the library does not have the pinned version of the packs;
- * Since: 1.2
+ * @SAFEGUARD_ERROR_NARROWED_DUTY: a pack's conditions for a duty are stricter than the
+ *   law's; Since: 1.2
+ * @SAFEGUARD_ERROR_PACKS_NOT_HELD: the library does not have the pinned version of the
+ *   packs; Since: 1.2
  * @SAFEGUARD_ERROR_RULE_REMOVED: an overlay removes rules without saying so; Since: 1.7
  * @SAFEGUARD_ERROR_NO_EFFECT: a line of an overlay has no effect; Since: 1.7
  * @SAFEGUARD_ERROR_EVENT_ENDS_TASKS: an overlay's own event can end national tasks; Since: 1.7
  * @SAFEGUARD_ERROR_CONTRADICTION: the same fact is recorded as present and as absent
  * @SAFEGUARD_ERROR_NEEDS_TIME: a timescale needed a time of day. Not returned since 1.4
  * @SAFEGUARD_ERROR_NEEDS_SCHOOL_CALENDAR: school days were asked for and no school calendar is
- * loaded
+ *   loaded
  * @SAFEGUARD_ERROR_OUTSIDE_CALENDAR: a date is outside the years that the calendar covers
  * @SAFEGUARD_ERROR_OTHER_POLICY: a record was made for the rules of another policy
  * @SAFEGUARD_ERROR_DUPLICATE_EVENT: an event was recorded before under the same id
  * @SAFEGUARD_ERROR_INCOMPLETE_JUDGEMENT: a professional's judgement does not say who made it, or
- * why
+ *   why
  * @SAFEGUARD_ERROR_SEAT_TAKEN: a seat has more members than it allows
  * @SAFEGUARD_ERROR_UNBALANCED_ENTRY: debits and credits of an entry differ
  * @SAFEGUARD_ERROR_PERIOD_LOCKED: an entry is dated in a locked period
  * @SAFEGUARD_ERROR_RESERVATION_SETTLED: a reservation has already been posted or cancelled, or has
- * expired
+ *   expired
  * @SAFEGUARD_ERROR_NOT_PENCE: an amount is not a whole number of pence, or is in another currency
  * @SAFEGUARD_ERROR_SPENDING_REFUSED: spending lacks a test, a decision, a signature or cover
  * @SAFEGUARD_ERROR_OTHER_DECISION: a vote's result was given for an act that does not need that
- * vote
+ *   vote
  * @SAFEGUARD_ERROR_UNKNOWN_COLUMN: an extract lacks a column that its mapping names
  * @SAFEGUARD_ERROR_MALFORMED_ROW: a row of an extract cannot be read
  * @SAFEGUARD_ERROR_ROW_WITHOUT_RULE: no rule of a mapping fits a row of an extract
