@@ -140,7 +140,8 @@ task('a serious incident, and again a week later', () => pages, async ({open, ch
     assert.match(report, part);
   // A calendar gives only the kind of work.
   const dates = await calendar(page);
-  assert.deepEqual([dates['Send a report'], dates['Report: a school'], dates['Suggested: Meeting']], ['20270118', '20261230', '20270113']);
+  assert.deepEqual([dates['Send a report'], dates['Send information: a school'], dates['Suggested: Meeting']],
+    ['20270118', '20261230', '20270113']);
 });
 
 const olderFile = answers => JSON.stringify({'safeguard-page': 1, version: '1.3.0', screen: 'incident', saved: '2026-12-24T05:40',
