@@ -776,7 +776,7 @@ test_agreed_actions_are_due (void)
 
   g_autofree char *calendar = write_calendar (record, "2026-12-16");
 
-  g_assert_nonnull (strstr (calendar, "SUMMARY:Task"));
+  g_assert_nonnull (strstr (calendar, "SUMMARY:Carry out an agreed action"));
   g_assert_null (strstr (calendar, "cousins"));
 
   add (record, "immediate-action-determined", "2026-12-15",
@@ -786,7 +786,7 @@ test_agreed_actions_are_due (void)
 
   g_autofree char *with_owners = write_calendar (record, "2026-12-16");
 
-  g_assert_nonnull (strstr (with_owners, "SUMMARY:Task"));
+  g_assert_nonnull (strstr (with_owners, "SUMMARY:Carry out an agreed action"));
   g_assert_null (strstr (with_owners, "aunt"));
   g_assert_nonnull (strstr (with_owners, "CATEGORIES:the police"));
 }

@@ -149,6 +149,15 @@ class WhatHappened(unittest.TestCase):
                                      rf'\nSUMMARY:([A-Za-z ]+: )*({titles})(: .*|\\, date assumed)? \(record r\d+\)')
                     self.assertNotRegex(event, 'Timescale:|Counted from|Source:')
 
+    def test_an_incidents_usual_tasks_have_titles_of_their_own(self):
+        for area in 'leeds', 'salford', 'stockport', 'rutland':
+            record = safeguard.Area.open(area, packs=PACKS, now=NOW).create('incident', 'r1')
+            record.add('facts', {**NOTIFIABLE, 'at': str(DAY)})
+            for event in 'authority-aware', 'partners-aware', 'notification-sent':
+                record.add(event, at=str(DAY))
+                with self.subTest(area=area, after=event):
+                    self.assertEqual({'Task', 'Report'} & set(list_titles(record)), set())
+
     def test_each_agency_is_named_in_its_own_task(self):
         record = AREA.create('incident', 'r1')
         for event in 'authority-aware', 'partners-aware', 'notification-sent':

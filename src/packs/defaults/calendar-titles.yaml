@@ -15,20 +15,32 @@ tasks:
   Meeting: [rapid-review-convened, teleconference-held]
   Manager's review: [manager-review, review-judgement, review-delay, review-failed-visits, assessment-overrun]
   Decision: [criteria-met, recommendation-made, confirm-placement, approve-leaving]
+  Agree the next steps: [immediate-action-determined, improvements-considered, involve-council, family-until-safe]
+  Carry out an agreed action: [immediate-action]
+  Check on children: [other-children, support-other-children, closed-too-soon, harmed-siblings]
+  Update the record: [find-out, identify-child, authority-aware, attended, other-children-unrecorded,
+                      harmed-siblings-unrecorded, ask-when-care-began, open-incident]
+  Appoint a reviewer: [reviewer-appointed, reviewer-not-independent, suggested-new-reviewer, reviewing-officer]
+  Check progress: [progress-monitored, hold-reviewed, actions-completed]
+  Contact the family: [family-engaged]
+  Share the learning: [learning-shared, brief-cascaded]
+  Ask for an answer: [panel-chased]
   Follow up a referral: [chase-referral, chase-service, challenge-decision, challenge-result]
   Send a notification: [notify-panel, notification-sent, notify-looked-after-death, notify-care-leaver-death,
                         secretary-of-state-and-ofsted-notified, secretary-of-state-and-ofsted-notified-of-care-leaver,
                         notification-sent-to-ofsted, ofsted-told, child-death-notified, lado-informed, fgm-report,
-                        missing-from-school, private-fostering-notice, partners-aware]
+                        missing-from-school, private-fostering-notice, partners-aware, case-review-form-submitted,
+                        later-death, further-child, further-death, new-concern, panel-of-experts-told, hold-explained]
   Ask for information: [information-requested]
   Send information: [information-received, agency-return]
   Collect information: [returns-complete, facts-gathered]
   Sign-off: [partner-signed-off, rapid-review-signed-off, local-review-signed-off, action-plan-signed-off,
              report-endorsed]
   Send a report: [rapid-review, rapid-review-sent, report-before-publication, report-sent-before-publication,
-                  report-shared-with-family]
-  Write a report: [review-written]
-  Publish a report: [publish-local-review, local-review-published]
+                  report-shared-with-family, recommendations-sent-to-department, recommendations-sent-to-ofsted,
+                  progress-reported]
+  Write a report: [review-written, review-undertaken]
+  Publish a report: [publish-local-review, local-review-published, published-in-nspcc-repository]
   Answer expected: [panel-answer, panel-answered]
 
 # Packs and overlays choose their own ids. Any other task takes its title from the last of these words in its id, so a
