@@ -370,6 +370,7 @@ class WrongPupil(unittest.TestCase):
 
     def test_a_note_that_was_entered_in_error_is_checked_only_for_danger(self):
         for reason, expected in (('Entered in error', {'n1'}), ('A mistake', {'n1'}), ('Typing mistake', {'n1', 'n2'}),
+                                 ('Wrong record', {'n1'}), ('Wrong record, will retype', {'n1', 'n2'}),
                                  ('Added by mistake', {'n1'}), ('Mistake', {'n1', 'n2'}), ('Error', {'n1', 'n2'}),
                                  ('A mistake, will retype', {'n1', 'n2'})):
             self.assertEqual(set(self.checks(self.after_ordinary_note(KNIFE, ABUSE, reason=reason))), expected, reason)

@@ -15,7 +15,7 @@ constexpr gint64 SAME_FORM = G_TIME_SPAN_MINUTE;
 /* The whole reason must say this, because "Wrong child named, will retype" means something else. */
 static const char wrong_child[]
     = "^\\W*((this|it|note|was|entered|added|put|typed|recorded|on|to|for|against|the)\\s+)*"
-      "wrong\\s+(pupil|child|student)(\\W+s\\s+(record|file))?\\W*$";
+      "wrong\\s+((pupil|child|student)(\\W+s\\s+(record|file))?|record|file)\\W*$";
 
 /* The same for a note that should never have been made. A bare "Mistake" may mean a typo. */
 static const char in_error[]
