@@ -15,12 +15,14 @@ tasks:
   Meeting: [rapid-review-convened, teleconference-held]
   Manager's review: [manager-review, review-judgement, review-delay, review-failed-visits, assessment-overrun]
   Decision: [criteria-met, recommendation-made, confirm-placement, approve-leaving]
-  Agree the next steps: [immediate-action-determined, improvements-considered, involve-council, family-until-safe]
+  Agree the next steps: [immediate-action-determined, improvements-considered, involve-council, family-until-safe,
+                         child-death-response]
   Carry out an agreed action: [immediate-action]
   Check on children: [other-children, support-other-children, closed-too-soon, harmed-siblings]
   Update the record: [find-out, identify-child, authority-aware, attended, other-children-unrecorded,
                       harmed-siblings-unrecorded, ask-when-care-began, open-incident]
-  Appoint a reviewer: [reviewer-appointed, reviewer-not-independent, suggested-new-reviewer, reviewing-officer]
+  Appoint a reviewer: [reviewer-appointed, reviewer-not-independent, suggested-new-reviewer, reviewing-officer,
+                       review-commissioned]
   Check progress: [progress-monitored, hold-reviewed, actions-completed]
   Contact the family: [family-engaged]
   Share the learning: [learning-shared, brief-cascaded]
@@ -31,15 +33,15 @@ tasks:
                         notification-sent-to-ofsted, ofsted-told, child-death-notified, lado-informed, fgm-report,
                         missing-from-school, private-fostering-notice, partners-aware, case-review-form-submitted,
                         later-death, further-child, further-death, new-concern, panel-of-experts-told, hold-explained]
-  Ask for information: [information-requested]
+  Ask for information: [information-requested, agencies-asked]
   Send information: [information-received, agency-return]
-  Collect information: [returns-complete, facts-gathered]
+  Collect information: [returns-complete, facts-gathered, agency-returns]
   Sign-off: [partner-signed-off, rapid-review-signed-off, local-review-signed-off, action-plan-signed-off,
-             report-endorsed]
+             report-endorsed, rapid-review-sign-off, review-sign-off]
   Send a report: [rapid-review, rapid-review-sent, report-before-publication, report-sent-before-publication,
                   report-shared-with-family, recommendations-sent-to-department, recommendations-sent-to-ofsted,
-                  progress-reported]
-  Write a report: [review-written, review-undertaken]
+                  progress-reported, review-shared-with-family, review-last-date-for-panel]
+  Write a report: [review-written, review-undertaken, review-draft]
   Publish a report: [publish-local-review, local-review-published, published-in-nspcc-repository]
   Answer expected: [panel-answer, panel-answered]
 
