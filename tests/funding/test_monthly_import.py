@@ -151,7 +151,7 @@ class Python(unittest.TestCase):
         [warning] = self.take(PAY).warnings
         self.assertEqual(self.fund.find('payment-matches-commitment'), [warning])
         self.assertIn(warning, self.record.evaluate().summary.notices)
-        self.assertIn(f"'released' for commitment {first}", warning)
+        self.assertIn(f'commitment {first} was released', warning)
         self.fund.add('released', PAY[0], commitment=first)
         self.assertEqual(self.fund.find('payment-matches-commitment'), [])
         self.assertEqual(self.record.evaluate().table('budget').rows[0]['committed'], 900_000)
