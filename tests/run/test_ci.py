@@ -33,7 +33,7 @@ echo "{\\"name\\": \\"$1\\", \\"result\\": \\"$result\\"}" >$folder/testlog.json
 echo "output of $1"
 [ $result = OK ]
 '''
-STEPS = {'.ci/run': ['test', 'test-all', 'sanitizers'],
+STEPS = {'.ci/run': ['test', 'test-all'],
          '.ci/release-check': ['test-web', 'test', 'packages', 'sanitizers', 'test-debian', 'test-meson',
                                'test-newest', 'test-dotnet']}
 
