@@ -42,7 +42,7 @@ TOLD = {
     'the labels and layout of a checklist, which change no due date':
         r'pack\.(record-steps.*|task-outcomes.*)|review-step\.(do|done|who|headline|short|why|same-as|order|in-summary)'
         r'|review-step\.(comes-first|milestone|essential|hidden-after|makes-safe|before-family|why-after|whole-plan)'
-        r'|review-step\.(also-overdue|done-by-vote|rests-on-vote)',
+        r'|review-step\.(also-overdue|done-by-vote|rests-on-vote|after-headline)',
     'how a step of the advice is tracked; its duty is compared, with its urgency and timescales':
         r'duty-step\.(done-by|ended-by|urgency|office-hours|outlasts-closure)',
     'what a form offers and what is shown with a level, which change no response':
