@@ -79,7 +79,9 @@ task('a local review that is already under way is put on hold', () => pages, asy
 });
 
 async function agenda(page, date, earlier = []) {
-  await page.getByText('Prepare the next agenda').click();
+  // It stays open once it has been used.
+  if (!await page.getByLabel('Date of the next meeting').isVisible())
+    await page.getByText('Prepare the next agenda').click();
   await page.getByLabel('Include records').setInputFiles(earlier);
   await fill(page, {'Date of the next meeting': date});
   const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Save the agenda in Word')]);
