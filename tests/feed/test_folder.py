@@ -47,6 +47,19 @@ class FolderTest(unittest.TestCase):
         for twin in record, record.to_typed():
             self.assertIn('strategy-discussion', work(twin))
 
+    def test_later_minutes_complete_a_fed_action_however_often_it_was_amended(self):
+        fed = area(60).create('meeting', 'R1')
+        minutes = area().create('meeting', 'M2')
+        minutes.add('opened', at=day(10), body='executive')
+        minutes.add('action-reviewed', at=day(10), meeting='R1', action='A1', status='completed')
+        for version in range(4):
+            fed.sync([{'id': 'a', 'type': 'opened', 'at': day(61), 'body': 'executive'},
+                      {'id': 'b', 'type': 'action-agreed', 'at': day(61), 'action': 'A1', 'due': day(30),
+                       'what': f'Write leaflet {version}'}])
+            copy = area().load(fed.to_json())
+            self.assertIn('A1', area().list_due([copy]).to_csv())
+            self.assertNotIn('A1', area().list_due([copy, minutes]).to_csv(), version)
+
     def test_a_held_night_is_released_by_its_code(self):
         self.sync(ROWS)
         report = self.sync(ROWS[:2])
