@@ -12,11 +12,10 @@ tasks:
                            temporary-approval]
   Review meeting: [first-review-conference, review-conference, looked-after-first-review, looked-after-second-review,
                    looked-after-later-review, early-care-review, need-plan-review, early-help-review]
-  Meeting: [rapid-review-convened, teleconference-held]
+  Meeting: [rapid-review-convened, teleconference-held, child-death-response]
   Manager's review: [manager-review, review-judgement, review-delay, review-failed-visits, assessment-overrun]
   Decision: [criteria-met, recommendation-made, confirm-placement, approve-leaving]
-  Agree the next steps: [immediate-action-determined, improvements-considered, involve-council, family-until-safe,
-                         child-death-response]
+  Agree the next steps: [immediate-action-determined, improvements-considered, involve-council, family-until-safe]
   Carry out an agreed action: [immediate-action]
   Check on children: [other-children, support-other-children, closed-too-soon, harmed-siblings]
   Update the record: [find-out, identify-child, authority-aware, attended, other-children-unrecorded,
