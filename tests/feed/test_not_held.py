@@ -124,10 +124,15 @@ class NewsTest(unittest.TestCase):
                     self.assertLessEqual(tasks, work(later(feed.record, 7)))
                     self.assertFalse(tasks & work(later(feed.record, 8)))
 
-    def test_a_late_missing_episode_is_news_until_the_child_is_back(self):
+    def test_a_late_missing_episode_is_news_unless_it_was_long_over(self):
         for ending, is_news in ('', True), ('11 child-found-or-returned', False):
             feed = fed_earlier(OLD_PLAN).send(OLD_PLAN, '13 went-missing', ending)
             self.assertEqual(('decide-on-harm' in feed.pressing, 'report-missing' in feed.pressing), (is_news, is_news))
+
+    def test_a_recent_return_keeps_the_decision(self):
+        for back, is_news in (0, True), (7, True), (8, False):
+            feed = fed_earlier(OLD_PLAN).send(OLD_PLAN, '13 went-missing', f'{back} child-found-or-returned')
+            self.assertEqual('decide-on-harm' in feed.pressing, is_news, back)
 
     def test_a_first_load_has_news_only_if_it_was_recorded_lately(self):
         self.assertEqual(loaded_today(OLD_PLAN, f'9 {ABUSE}', live=0).pressing, set())
