@@ -18,8 +18,8 @@ def intended(rule):
 def statutory_work_ends_screening(loss):
     """A transfer in, an emergency order or private fostering ends the screening of an entry that reports nothing."""
     opening = ('transferred-in', 'emergency-protection-order', 'private-fostering', 'privately-fostered')
-    # Retracting a report leaves only the entry that reported nothing.
-    moves = loss.case.moves if loss.event == 'retract' else loss.case.moves[-1:]
+    # Retracting a report, or moving it earlier, leaves only the entry that reported nothing.
+    moves = loss.case.moves if loss.event in ('retract', 'correct') else loss.case.moves[-1:]
     return (loss.what in ('find-out', 'decide-response') and loss.how == 'missing'
             and any(name in move for name in opening for move in moves) and bool(loss.case.view.tasks))
 
@@ -54,4 +54,12 @@ def a_needed_discussion_covers_the_decision_on_it(loss):
     """While a strategy discussion is to be held today, deciding whether to hold one is not a second task for today."""
     return (loss.what == 'decide-on-harm' and loss.how == 'less urgent'
             and any(task.id.startswith('strategy-discussion') and task.urgency in ('today', 'now')
+                    for task in loss.case.view.tasks))
+
+
+@intended
+def a_withdrawn_note_is_checked_instead(loss):
+    """If a record was started for a note that is then retracted, today's task is to check that note."""
+    return (loss.what == 'find-out' and loss.how == 'missing' and loss.event == 'retract'
+            and any(task.id.startswith('check-withdrawn-note') and task.urgency == 'today'
                     for task in loss.case.view.tasks))
