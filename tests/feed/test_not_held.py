@@ -134,6 +134,27 @@ class NewsTest(unittest.TestCase):
             feed = fed_earlier(OLD_PLAN).send(OLD_PLAN, '13 went-missing', f'{back} child-found-or-returned')
             self.assertEqual('decide-on-harm' in feed.pressing, is_news, back)
 
+    def test_a_corrected_date_does_not_end_a_listed_decision(self):
+        back = '9 child-found-or-returned'
+        feed = fed_earlier(OLD_PLAN, ago=4).send(OLD_PLAN, '13 went-missing', back, ago=3)
+        self.assertIn('decide-on-harm', feed.pressing)
+        self.assertIn('decide-on-harm', feed.send(OLD_PLAN, '14 went-missing', back).pressing)
+
+    def test_a_late_return_does_not_end_a_listed_decision(self):
+        feed = fed_earlier(OLD_PLAN, ago=2).send(OLD_PLAN, '13 went-missing', ago=1)
+        pressing = feed.send(OLD_PLAN, '13 went-missing', '11 child-found-or-returned').pressing
+        self.assertEqual(pressing & {'decide-on-harm', 'report-missing'}, {'decide-on-harm'})
+
+    def test_a_late_return_with_a_corrected_date_leaves_the_decision_its_week(self):
+        feed = fed_earlier(OLD_PLAN, ago=2).send(OLD_PLAN, '13 went-missing', ago=1)
+        feed.send(OLD_PLAN, '14 went-missing', '11 child-found-or-returned')
+        self.assertEqual(['decide-on-harm' in work(later(feed.record, days)) for days in (0, 6, 7)], [True, True, False])
+
+    def test_correcting_an_old_episode_raises_no_decision(self):
+        back = '29 child-found-or-returned'
+        feed = fed_earlier(OLD_PLAN, ago=31).send(OLD_PLAN, '30 went-missing', back, ago=29)
+        self.assertNotIn('decide-on-harm', feed.send(OLD_PLAN, '31 went-missing', back).pressing)
+
     def test_a_first_load_has_news_only_if_it_was_recorded_lately(self):
         self.assertEqual(loaded_today(OLD_PLAN, f'9 {ABUSE}', live=0).pressing, set())
         self.assertLessEqual(PROTECTION, loaded_today(OLD_PLAN, f'9 {ABUSE} recorded={day(1)}', live=0).pressing)
