@@ -150,6 +150,23 @@ class NewsTest(unittest.TestCase):
         feed.send(OLD_PLAN, '14 went-missing', '11 child-found-or-returned')
         self.assertEqual(['decide-on-harm' in work(later(feed.record, days)) for days in (0, 6, 7)], [True, True, False])
 
+    def test_a_repeated_return_raises_no_decision(self):
+        episode = ('30 went-missing id=m', '28 child-found-or-returned id=b')
+        feed = fed_earlier(OLD_PLAN, ago=40).send(OLD_PLAN, *episode, ago=2)
+        self.assertNotIn('decide-on-harm', feed.send(OLD_PLAN, *episode, '29 child-found-or-returned id=c').pressing)
+
+    def test_a_row_that_becomes_an_old_episode_raises_no_decision(self):
+        for first in 'no-such-type', 'child-seen':
+            feed = fed_earlier(OLD_PLAN, ago=40).send(OLD_PLAN, f'30 {first} id=m', ago=1)
+            feed.send(OLD_PLAN, '30 went-missing id=m', '29 child-found-or-returned id=b')
+            self.assertNotIn('decide-on-harm', feed.pressing, first)
+
+    def test_a_typed_copy_raises_no_decision_for_a_corrected_return(self):
+        feed = fed_earlier(OLD_PLAN, ago=40)
+        feed.send(OLD_PLAN, '30 went-missing id=m', '28 child-found-or-returned id=b', ago=2)
+        feed.send(OLD_PLAN, '30 went-missing id=m', '29 child-found-or-returned id=b')
+        self.assertNotIn('decide-on-harm', work(feed.record.to_typed()))
+
     def test_correcting_an_old_episode_raises_no_decision(self):
         back = '29 child-found-or-returned'
         feed = fed_earlier(OLD_PLAN, ago=31).send(OLD_PLAN, '30 went-missing', back, ago=29)
