@@ -10,16 +10,21 @@ const door = open();
 
 // Half past midnight on Monday 1 June 2026 in London. It is still Sunday in UTC and New York.
 const TIME = '2026-06-01T00:30';
-const TIMES = {
-  Date: new Date('2026-05-31T23:30:00Z'),
-  Instant: Temporal.Instant.from('2026-05-31T23:30:00Z'),
-  ZonedDateTime: Temporal.ZonedDateTime.from('2026-05-31T19:30[America/New_York]'),
-  PlainDateTime: Temporal.PlainDateTime.from(TIME),
-};
 const DATE = '2026-06-01';
-const DATES = {PlainDate: Temporal.PlainDate.from(DATE)};
-const NOT_DATES = [Temporal.Duration.from('P1D'), Temporal.PlainTime.from('09:00'), Temporal.PlainYearMonth.from('2026-06'),
-  DATES.PlainDate.withCalendar('hebrew'), TIMES.ZonedDateTime.withCalendar('hebrew'), new Date('soon')];
+const TIMES = {Date: new Date('2026-05-31T23:30:00Z')};
+const DATES = {};
+const NOT_DATES = [new Date('soon')];
+
+// Some builds of Node.js 26, such as conda-forge's, leave Temporal out. The package must work there too.
+const lacksTemporal = typeof Temporal === 'undefined' && 'this build of Node.js has no Temporal';
+if (!lacksTemporal) {
+  TIMES.Instant = Temporal.Instant.from('2026-05-31T23:30:00Z');
+  TIMES.ZonedDateTime = Temporal.ZonedDateTime.from('2026-05-31T19:30[America/New_York]');
+  TIMES.PlainDateTime = Temporal.PlainDateTime.from(TIME);
+  DATES.PlainDate = Temporal.PlainDate.from(DATE);
+  NOT_DATES.push(Temporal.Duration.from('P1D'), Temporal.PlainTime.from('09:00'), Temporal.PlainYearMonth.from('2026-06'),
+    DATES.PlainDate.withCalendar('hebrew'), TIMES.ZonedDateTime.withCalendar('hebrew'));
+}
 
 const REFERRALS = [{name: 'referrals.csv', data: Buffer.from('Child ID,Referral date\nC1,2026-05-01\n')}];
 
@@ -89,12 +94,13 @@ function agree(calls, text, values) {
 }
 
 agree(TAKE_A_DATE, DATE, {...DATES, ...TIMES});
-agree(TAKE_A_TIME, DATE, DATES);
+if (!lacksTemporal)
+  agree(TAKE_A_TIME, DATE, DATES);
 agree(TAKE_A_TIME, TIME, TIMES);
 
 test('the date is the one in London', () => assert.equal(door.workingDays(TIMES.Date, 1), '2026-06-02'));
 
-test('only an event keeps the date of a midnight in another zone', async () => {
+test('only an event keeps the date of a midnight in another zone', {skip: lacksTemporal}, async () => {
   const midnight = Temporal.ZonedDateTime.from('2026-06-01T00:00[Europe/Paris]');
   assert.equal(TAKE_A_TIME.add(await opened, midnight), DATE);
   assert.equal(door.workingDays(midnight, 1), door.workingDays('2026-05-31', 1));
