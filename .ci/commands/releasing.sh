@@ -39,7 +39,8 @@ verb_test_newest() {
   local newest=(.ci/systems/newest-toolchain build-newest) folder=build-newest/build
   command -v micromamba >/dev/null || die "test-newest needs micromamba. Install it, and put it on the PATH."
   install_packages running languages testing
-  [ -f "$folder/build.ninja" ] || "${newest[@]}" meson setup "$folder" -Doptimization=g -Ddebug=false
+  # With conda-forge's compiler, CMake does not search Debian's folder for each architecture.
+  [ -f "$folder/build.ninja" ] || "${newest[@]}" meson setup "$folder" --libdir=lib -Doptimization=g -Ddebug=false
   "${newest[@]}" ninja -C "$folder"
   meson() { "${newest[@]}" meson "$@"; }
   suite "$folder" --no-suite extended "$@"
