@@ -1,4 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
+# Needs: xlsxwriter
 """Each team's morning list, from a feed's rows and from a record's own members."""
 import csv
 import io

@@ -1,4 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
+# Needs: xlsxwriter
 """The checks of the top-level npm package that need no build. npm.sh installs it."""
 import json
 import os
