@@ -54,7 +54,7 @@ verb_test_dotnet() {
   build_command build-log/dotnet.txt
   ninja -C build src/libsafeguard-1.so.0
   rm -f "$log"
-  PATH=$sdk/lib/dotnet:$PATH record "$log" 'the binding in .NET 10' tests/packages/dotnet.sh "$PWD" "$PWD/build"
+  PATH=$sdk/lib/dotnet:$PATH record "$log" 'the binding in .NET 10' tests/languages/dotnet.sh "$PWD" "$PWD/build"
   tally "$log"
 }
 
