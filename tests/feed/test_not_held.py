@@ -148,7 +148,8 @@ class NewsTest(unittest.TestCase):
     def test_a_late_return_with_a_corrected_date_leaves_the_decision_its_week(self):
         feed = fed_earlier(OLD_PLAN, ago=2).send(OLD_PLAN, '13 went-missing', ago=1)
         feed.send(OLD_PLAN, '14 went-missing', '11 child-found-or-returned')
-        self.assertEqual(['decide-on-harm' in work(later(feed.record, days)) for days in (0, 6, 7)], [True, True, False])
+        for days, is_listed in (0, True), (6, True), (7, False):
+            self.assertEqual('decide-on-harm' in work(later(feed.record, days)), is_listed, days)
 
     def test_a_repeated_return_raises_no_decision(self):
         episode = ('30 went-missing id=m', '28 child-found-or-returned id=b')
