@@ -365,7 +365,7 @@ class Append(CommandTest):
     def test_several_at_once_lose_nothing(self):
         sums = [1 << n for n in range(12)]
         with concurrent.futures.ThreadPoolExecutor(len(sums)) as pool:
-            self.assertEqual({done[0] for done in pool.map(self.append, sums)}, {0})
+            self.assertEqual([done for done in pool.map(self.append, sums) if done[0] != 0], [])
         self.assertEqual(self.income(), sum(sums))
 
     def test_a_decision(self):
