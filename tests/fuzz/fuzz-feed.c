@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Any text, as a fed record, or as extracts of rows with one on each line. A sync changes nothing
- * if it fails or is repeated, and leaves a record that loads. An erased row stays erased. */
+/* Feeds any text to a record. The first line is a stored record, or the kind of a new one, and each
+ * later line is an extract of rows. A sync changes nothing if it fails or is repeated, and leaves a
+ * record that loads. An erased row stays erased. */
 #include "fuzz.h"
 
 #include <safeguard/safeguard.h>
@@ -101,28 +102,27 @@ feed (SafeguardAreaRecord *record, char **extracts)
   try_erasure (record, last);
 }
 
+static SafeguardAreaRecord *
+open_record (const char *line)
+{
+  SafeguardAreaRecord *stored = safeguard_area_load (get_area (), line, NULL, NULL);
+
+  if (stored == NULL)
+    return safeguard_area_create (get_area (), line, "r-1", NULL);
+  check_stored (stored);
+
+  return stored;
+}
+
 int
 LLVMFuzzerTestOneInput (const uint8_t *data, size_t size)
 {
-  static const char *const kinds[] = {"concern", "incident", "dispute",     "meeting", "fund",
-                                      "audit",   "risk",     "partnership", "process"};
   g_autofree char *text = g_strndup (size > 0 ? (const char *)data : "", size);
-  g_auto (GStrv) lines = g_strsplit (text, "\n", MAX_EXTRACTS);
-  g_autoptr (SafeguardAreaRecord) stored
-      = lines[0] != NULL ? safeguard_area_load (get_area (), lines[0], NULL, NULL) : NULL;
+  g_auto (GStrv) lines = g_strsplit (text, "\n", 1 + MAX_EXTRACTS);
+  g_autoptr (SafeguardAreaRecord) record = lines[0] != NULL ? open_record (lines[0]) : NULL;
 
-  if (stored != NULL)
-    {
-      check_stored (stored);
-      feed (stored, lines + 1);
-    }
-  for (guint i = 0; stored == NULL && i < G_N_ELEMENTS (kinds); i++)
-    {
-      g_autoptr (SafeguardAreaRecord) record
-          = safeguard_area_create (get_area (), kinds[i], "r-1", NULL);
-
-      feed (record, lines);
-    }
+  if (record != NULL)
+    feed (record, lines + 1);
 
   return 0;
 }
