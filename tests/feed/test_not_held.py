@@ -168,6 +168,20 @@ class NewsTest(unittest.TestCase):
         feed.send(OLD_PLAN, '30 went-missing id=m', '29 child-found-or-returned id=b')
         self.assertNotIn('decide-on-harm', work(feed.record.to_typed()))
 
+    def test_a_return_typed_after_the_feed_leaves_the_decision_its_week(self):
+        feed = fed_earlier(OLD_PLAN, ago=40).send(OLD_PLAN, '13 went-missing', ago=1)
+        typed = later(feed.record.to_typed(), 1)
+        typed.add('child-found-or-returned', at=day(11))
+        self.assertIn('decide-on-harm', work(typed))
+
+    def test_the_report_on_a_retyped_row_agrees_with_the_record(self):
+        episode = ['30 went-missing id=m', '29 no-such-type id=b']
+        for first, stays in (episode, True), (['30 facts neglect id=m'], False):
+            feed = Feed(OLD_PLAN, live=400, ago=40).send(OLD_PLAN, *first, ago=1)
+            feed.send(OLD_PLAN, '30 went-missing id=m', '29 child-found-or-returned id=b', not_held=['decide-on-harm'])
+            self.assertEqual('decide-on-harm' in feed.work, stays)
+            self.assertEqual('m' in feed.having('protection-ended'), not stays)
+
     def test_correcting_an_old_episode_raises_no_decision(self):
         back = '29 child-found-or-returned'
         feed = fed_earlier(OLD_PLAN, ago=31).send(OLD_PLAN, '30 went-missing', back, ago=29)
