@@ -37,8 +37,8 @@ came_with_note (const SafeguardConcernEntry *entry, SafeguardEvent *note, guint 
 
   return g_str_equal (base->type, SAFEGUARD_EVENT_FACTS) && entry->unknown == NULL
          && entry->seen == NULL && entry->not_understood == NULL && base->entered <= withdrawn
-         && entry->recorded != G_MININT64 && typed != G_MININT64
-         && safeguard_moment_from_instant (entry->recorded).day
+         && entry->entry.recorded != G_MININT64 && typed != G_MININT64
+         && safeguard_moment_from_instant (entry->entry.recorded).day
                 == safeguard_moment_from_instant (typed).day;
 }
 
@@ -142,7 +142,7 @@ was_started_before (const SafeguardConcernFile *file, SafeguardEvent *note)
       if (event != NULL && safeguard_event_is_of_type (event, SAFEGUARD_EVENT_FACTS)
           && find_position (history, event) < position
           && (describes_child (file, event)
-              || entry->recorded + SAME_FORM < safeguard_event_peek_recorded (note)))
+              || entry->entry.recorded + SAME_FORM < safeguard_event_peek_recorded (note)))
         return TRUE;
     }
 

@@ -51,7 +51,6 @@ struct _SafeguardConcernEntry
   SafeguardThresholds *rules; /* of the council that entered it, or of @earlier */
   SafeguardPolicy *earlier; /* of its own date, if the current rules lack one of its facts; owned */
   guint reported;           /* when its latest sign was entered */
-  gint64 recorded;          /* when it was first entered, or G_MININT64 */
   SafeguardFacts *facts;    /* its answers, or NULL */
   GArray *unknown;          /* of guint: the facts that it says are not known; or NULL */
   SafeguardNotes *note;     /* or NULL */
