@@ -183,6 +183,15 @@ class NewsTest(unittest.TestCase):
                 typed.correct(row, 'Wrong name', by='worker')
                 self.assertNotIn('decide-on-harm', work(typed), (row, days))
 
+    def test_correcting_a_recent_episode_after_the_feed_keeps_its_decision(self):
+        feed = fed_earlier(OLD_PLAN, ago=40)
+        feed.send(OLD_PLAN, '12 went-missing id=m', '3 child-found-or-returned id=b', ago=1)
+        for row in 'm', 'b':
+            for days in 1, 5, 200:
+                typed = later(later(feed.record, 0).to_typed(), days)
+                typed.correct(row, 'Wrong name', by='worker')
+                self.assertIn('decide-on-harm', work(typed), (row, days))
+
     def test_the_report_on_a_retyped_row_agrees_with_the_record(self):
         episode = ['30 went-missing id=m', '29 no-such-type id=b']
         for first, stays in (episode, True), (['30 facts neglect id=m'], False):
