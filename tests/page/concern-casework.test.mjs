@@ -123,6 +123,23 @@ test('a note gets advice at once, but is not kept until its writer says whether 
   assert.deepEqual((await savedRecord(page)).events.map(event => event['new-concern']), [false]);
 });
 
+test('the page is busy while a button waits for the answer to be refreshed', async () => {
+  const page = await pages.open('#concern/kent/teacher', {now: new Date('2026-12-07T10:00Z')});
+  await type(page, '#q-known', 'He is neglected at home.');
+  await click(page, '#q-new-concern-q-yes');
+  const isBusy = await page.getByRole('button', {name: 'Continue to the record'}).evaluate(async (button, time) => {
+    window.passTime(time);
+    document.dispatchEvent(new Event('visibilitychange'));
+    await new Promise(done => setTimeout(done));
+    button.click();
+    await new Promise(done => setTimeout(done));
+    return document.querySelector('[aria-busy]') !== null;
+  }, DAY);
+  assert.ok(isBusy);
+  await answered(page);
+  assert.ok(await page.getByRole('button', {name: FIRST_STEP}).isVisible());
+});
+
 test('an answer about a new note neither repeats nor withdraws an earlier one', async () => {
   const page = await pages.open('#concern/kent');
   for (const answer of ['yes', 'yes', 'no']) {

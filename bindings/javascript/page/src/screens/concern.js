@@ -224,6 +224,8 @@ function show(tools, answers, earlier) {
    * @param {Parameters<typeof actOnLatest>[0]} act
    */
   function withRecord(act) {
+    // Its turn may come after a refresh, which does not show that it is working.
+    markOutOfDate(card, true);
     acting = acting.then(() => actOnLatest(act)).catch(tools.fail);
   }
 
