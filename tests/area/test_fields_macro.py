@@ -41,9 +41,9 @@ class FieldsMacro(unittest.TestCase):
         calls = [fields(1, value) for value in ('0', 'false')] + [fields(n, 'FALSE') for n in range(1, 33)]
         for call in calls[:3] + calls[-1:]:
             self.assertIn('write yes or no in quotes', compile_calls([call]).stderr, call)
-        # C++ reports a template's assertion only once.
+        # C++ reports a template's assertion only once. Clang stops at 20 errors, so each program has fewer.
         if LANGUAGE == 'c':
-            errors = [line for line in compile_calls(calls).stderr.splitlines()
+            errors = [line for half in (calls[::2], calls[1::2]) for line in compile_calls(half).stderr.splitlines()
                       if 'error: ' in line and 'write yes or no in quotes' in line]
             self.assertEqual(len(errors), len(calls))
 
