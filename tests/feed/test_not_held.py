@@ -168,7 +168,7 @@ class NewsTest(unittest.TestCase):
         feed.send(OLD_PLAN, '30 went-missing id=m', '29 child-found-or-returned id=b')
         self.assertNotIn('decide-on-harm', work(feed.record.to_typed()))
 
-    def test_a_return_typed_after_the_feed_leaves_the_decision_its_week(self):
+    def test_a_return_typed_after_the_feed_keeps_the_decision(self):
         feed = fed_earlier(OLD_PLAN, ago=40).send(OLD_PLAN, '13 went-missing', ago=1)
         typed = later(feed.record.to_typed(), 1)
         typed.add('child-found-or-returned', at=day(11))
