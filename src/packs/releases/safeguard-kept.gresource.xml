@@ -17,5 +17,6 @@
     <file alias="2027.01.08">2027.01.08.zip</file>
     <file alias="2027.01.09">2027.01.09.zip</file>
     <file alias="2027.01.10">2027.01.10.zip</file>
+    <file alias="2027.01.11">2027.01.11.zip</file>
   </gresource>
 </gresources>
