@@ -349,7 +349,7 @@ safeguard_linked_record_is_private (SafeguardLinkedRecord *self)
 {
   if (self->record->kind == &safeguard_kind_meeting)
     return safeguard_linked_record_evaluate (self) == NULL
-           || safeguard_meeting_is_conference (self->result);
+           || safeguard_meeting_is_about_child (self->result);
   if (self->record->kind != &safeguard_kind_process)
     return self->record->kind == &safeguard_kind_dispute;
 
