@@ -1,0 +1,135 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The five subject handles, and the calls for a folder of fed records, through PyGObject."""
+import concurrent.futures
+import gc
+import pathlib
+import random
+import tempfile
+import unittest
+
+from gi.repository import Gio, GLib
+from recording import Safeguard
+
+NOW = '2026-11-09T08:00'
+AREA = Safeguard.Area.open('leeds', now=NOW)
+DANGER = {'type': 'facts', 'immediate-danger': True}
+# By class: the kind of record, and some events.
+SUBJECTS = {
+    'Thresholds': ('concern', [{'type': 'facts', 'at': '2026-11-02', 'neglect': True}]),
+    'Governance': ('meeting', [{'type': 'opened', 'at': '2026-11-02', 'body': 'executive'},
+                               {'type': 'attended', 'person': 'p1', 'agency': 'police'}]),
+    'Reviews': ('incident', [{'type': 'authority-aware', 'at': '2026-11-02'},
+                             {'type': 'facts', 'at': '2026-11-02', 'child-died': True, 'in-area': True,
+                              'abuse-or-neglect-known-or-suspected': True}]),
+    'Escalation': ('dispute', [{'type': 'raised', 'at': '2026-11-02', 'by': 'school',
+                                'parties': ['school', 'local-authority']}]),
+    'Funding': ('fund', [{'type': 'received', 'at': '2026-11-02', 'from': 'police', 'pounds': 13800}]),
+}
+
+
+def wait_for(start, finish):
+    """Runs an asynchronous call, which `start` begins with the callback that it is given."""
+    loop, results = GLib.MainLoop(), []
+    start(lambda _source, result: (results.append(result), loop.quit()))
+    loop.run()
+    return finish(results[0])
+
+
+class HandleTest(unittest.TestCase):
+    def catch(self, call, *arguments, **named):
+        with self.assertRaises((GLib.Error, TypeError, ValueError)) as caught:
+            call(*arguments, **named)
+        return caught.exception
+
+    def test_the_answer_is_a_records(self):
+        for name, (kind, events) in SUBJECTS.items():
+            record = AREA.create(kind, kind)
+            for event in events:
+                record.add(event['type'], {key: value for key, value in event.items() if key != 'type'})
+            handle = getattr(Safeguard, name).new(AREA)
+            self.assertIs(handle.area, AREA)
+            self.assertEqual(handle.ask(events).to_json(), record.evaluate().to_json(), name)
+            self.assertEqual(handle.start(events, kind).evaluate().to_json(), record.evaluate().to_json(), name)
+
+    def test_the_notification_is_due_in_five_working_days(self):
+        clock = Safeguard.Reviews(AREA).ask(SUBJECTS['Reviews'][1]).get_notification()
+        self.assertEqual((clock.id, clock.due_text), ('notify-panel', '2026-11-09'))
+        self.assertIsNone(Safeguard.Thresholds(AREA).ask(DANGER).notification)
+
+    def test_a_handle_keeps_its_area_until_it_is_freed(self):
+        area = Safeguard.Area.open('kent')
+        handle, weak = Safeguard.Funding(area), area.weak_ref()
+        del area
+        gc.collect()
+        self.assertEqual(handle.area.id, 'kent')
+        del handle
+        gc.collect()
+        self.assertIsNone(weak())
+
+    def test_threads_share_a_handle(self):
+        handle = Safeguard.Reviews(AREA)
+        with concurrent.futures.ThreadPoolExecutor(4) as pool:
+            answers = set(pool.map(lambda _: handle.ask(SUBJECTS['Reviews'][1]).to_json(), range(20)))
+        self.assertEqual(len(answers), 1)
+
+    def test_a_policys_handle_has_no_area(self):
+        old = AREA.find_policy().thresholds
+        self.assertIsNone(old.area)
+        for error in (self.catch(old.ask, DANGER), self.catch(old.start, DANGER),
+                      self.catch(old.find_level, ['immediate-danger'])):
+            self.assertEqual((error.code, bool(error.danger)), ('other-policy', True))
+        self.assertEqual(Safeguard.Thresholds(AREA).assess_facts(['neglect'], None).to_json(),
+                         old.assess_facts(['neglect'], None).to_json())
+
+    def test_the_level_alone_is_a_records(self):
+        def describe(level):
+            return level.danger, level.duty and level.duty.id, level.level and level.level.number
+
+        handle, chance = Safeguard.Thresholds(AREA), random.Random(1)
+        facts = ['neglect', 'abuse', 'domestic-abuse', 'self-harm', 'goes-missing', 'immediate-danger',
+                 'significant-harm', 'significant-welfare-concern', 'unexplained-injury']
+        for age in range(18):
+            present = chance.sample(facts, 2)
+            asked = handle.ask({'type': 'facts', 'age': age, **dict.fromkeys(present, True)})
+            self.assertEqual(describe(handle.find_level(present, age=age)), describe(asked.concern), present)
+        error = self.catch(handle.find_level, ['immediate-danger'], age=99)
+        self.assertEqual((error.path, bool(error.danger)), ('age', True))
+
+
+class FolderTest(unittest.TestCase):
+    def setUp(self):
+        root = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.rows, self.folder = root / 'rows.csv', root / 'cases'
+        self.rows.write_text('record,id,type,at,x-team\n' + ''.join(
+            f'c-{n},r{n},referral-received,2026-08-03,North\n' for n in range(12)))
+
+    def test_sync_and_list_by_team(self):
+        report = AREA.sync_folder(self.rows, self.folder, live_from='2026-08-01')
+        self.assertEqual((report['created'], list(report['in_danger']), report['accept']), (12, [], None))
+        inputs = [Safeguard.Input.new_for_path(str(self.folder))]
+        for due in (Safeguard.DueList.read_by_team(inputs, NOW, None, None),
+                    wait_for(lambda done: Safeguard.DueList.read_by_team_async(inputs, NOW, callback=done),
+                             Safeguard.DueList.read_by_team_finish)):
+            self.assertEqual([(team['team'], len(team['children'])) for team in due.get_teams()], [('North', 12)])
+        self.assertIsNone(AREA.list_due(self.folder).teams)
+
+    def test_a_cancelled_sync_writes_nothing(self):
+        stop = Gio.Cancellable()
+        stop.cancel()
+        with self.assertRaises(GLib.Error) as caught:
+            wait_for(lambda done: AREA.sync_folder_async(self.rows, self.folder, {'live-from': '2026-08-01'}, stop,
+                                                         callback=done), AREA.sync_folder_finish)
+        self.assertTrue(caught.exception.matches(Gio.io_error_quark(), Gio.IOErrorEnum.CANCELLED))
+        self.assertFalse(self.folder.exists())
+
+    def test_a_typed_copy_accepts_events(self):
+        fed = AREA.create('concern')
+        fed.sync([{'id': 'r1', 'type': 'referral-received', 'at': '2026-08-03'}], live_from='2026-08-01')
+        typed = fed.to_typed()
+        typed.add('referral-decided', at='2026-08-04')
+        self.assertEqual([event.event_type for event in typed.current_events],
+                         ['referral-received', 'referral-decided'])
+
+
+if __name__ == '__main__':
+    unittest.main()
