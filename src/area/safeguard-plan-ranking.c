@@ -113,6 +113,10 @@ find_when (const SafeguardPlan *self, const SafeguardItemParts *parts)
     }
   if (parts->urgency == SAFEGUARD_URGENCY_NOW && parts->stated_urgency != SAFEGUARD_URGENCY_TODAY)
     return WHEN_NOW;
+  /* In an emergency, a protective step waits only until help is coming. */
+  if (self->answer.danger && parts->is_protective && parts->is_forecast
+      && parts->state == SAFEGUARD_ITEM_STATE_LATER)
+    return WHEN_NOW;
   if (is_for_today (parts))
     return WHEN_TODAY;
   if (parts->is_minor)

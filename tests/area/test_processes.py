@@ -257,7 +257,7 @@ class UrgentStepsAtClosure(unittest.TestCase):
     IMPORTED = 'imported', {'stage': 'work', 'at': '2026-12-24'}
     WITHDRAWN = 'withdrawn', {'reason': 'The family has moved'}
 
-    def test_an_unrecorded_one_is_named(self):
+    def test_an_unrecorded_one_stays_until_it_is_recorded_or_ticked(self):
         for name, events, step in (
                 ('complex-safeguarding', (self.ASSESSED, self.ENDED), 'social-care-informed'),
                 ('marac', (self.WITHDRAWN,), 'marac-referral-made'),
@@ -265,11 +265,24 @@ class UrgentStepsAtClosure(unittest.TestCase):
                 ('missing-education', (self.IMPORTED, 'school-age-ended'), 'safety-considered')):
             with self.subTest(name=name, events=events):
                 record = process(name, *events)
+                closure, result = list(record.current_events)[-1], record.evaluate()
+                self.assertEqual((result.status, result.summary.urgency, list(to_do(record))),
+                                 ('open', 'today', [step]))
+                self.assertEqual({offer.act for offer in result.next_steps if step in offer.checklist_ids},
+                                 {step, 'step-done'})
+                self.assertEqual(process(name, *events, step).evaluate().status, 'closed')
+                record.add('step-done', step=step)
                 result = record.evaluate()
                 [item] = result.ended_undone
                 self.assertEqual((result.status, item.id, item.state), ('closed', step, 'not-recorded'))
-                self.assertEqual(item.ended_by, list(record.current_events)[-1].id)
+                self.assertEqual(item.ended_by, closure.id)
                 self.assertTrue(any(item.name in notice for notice in result.summary.notices))
+
+    def test_an_old_closure_only_names_it(self):
+        result = make('process', ('opened', {'process': 'marac', 'at': '2026-06-01'}),
+                      ('withdrawn', {'reason': 'The family has moved', 'at': '2026-06-02'})).evaluate()
+        self.assertEqual((result.status, [item.id for item in result.ended_undone]),
+                         ('closed', ['marac-referral-made']))
 
     def test_nothing_else_is_named(self):
         for name, events in (('complex-safeguarding', ('social-care-informed', self.ENDED)),

@@ -92,5 +92,53 @@ class Closure(unittest.TestCase):
         self.assertEqual((result.status, find(result).state), ('open', 'due'))
 
 
+def dispute(*events, area='halton', kind='between-practitioners'):
+    record = safeguard.Area.open(area, now='2026-05-12T12:00').create('dispute')
+    record.add('raised', by='police', parties=['police', 'local-authority'], kind=kind)
+    for event in events:
+        record.add(*([event] if isinstance(event, str) else event))
+    return record.evaluate()
+
+
+def list_urgent(result):
+    return {item.id for item in result.checklist if item.state == 'due' and item.urgency in ('now', 'today')}
+
+
+class ImmediateRisk(unittest.TestCase):
+    WORK = {'at-risk', 'keep-safe', 'escalate-for-risk'}
+    SENIOR = 'escalated', {'to': 'model-senior-managers'}
+
+    def test_it_asks_as_much_of_senior_managers_as_a_lesser_risk(self):
+        for kind in ('between-practitioners', 'between-partners', 'allegation-against-staff'):
+            for before in ((), ('escalated',), ('escalated', 'escalated'), ('at-risk', 'at-risk-ended')):
+                with self.subTest(kind=kind, before=before):
+                    lesser, graver = (dispute(*before, risk, kind=kind) for risk in ('at-risk', 'immediate-risk'))
+                    self.assertEqual(list_urgent(graver) & self.WORK,
+                                     list_urgent(lesser) & self.WORK - {'at-risk'} | {'keep-safe'})
+                    first, *others = (step.checklist_id for step in graver.summary.steps)
+                    self.assertEqual(first, 'immediate-risk')
+                    self.assertTrue(self.WORK & set(others))
+
+    def test_escalating_leaves_the_danger(self):
+        self.assertEqual(list_urgent(dispute('immediate-risk', self.SENIOR)), {'immediate-risk', 'keep-safe'})
+
+    def test_its_end_leaves_only_a_separate_risk(self):
+        self.assertEqual(list_urgent(dispute('immediate-risk', 'immediate-risk-ended')) & self.WORK, set())
+        self.assertEqual(list_urgent(dispute('at-risk', 'immediate-risk', 'immediate-risk-ended')) & self.WORK,
+                         {'at-risk', 'escalate-for-risk'})
+
+    def test_a_closed_dispute_has_nothing_to_escalate(self):
+        self.assertEqual(list_urgent(dispute('immediate-risk', 'resolved')), {'immediate-risk'})
+
+
+class Outcome(unittest.TestCase):
+    def test_it_is_printed_once_whatever_work_is_left(self):
+        action = 'action-agreed', {'action': 'A1', 'what': 'Change the form', 'owner': 'police', 'due': '2026-06-26'}
+        for ending in ('resolved', 'withdrawn'):
+            outcome = dispute(ending).summary.headline.rstrip('.')
+            for events in ((ending,), (ending, action), ('at-risk', ending)):
+                self.assertEqual(' '.join(str(dispute(*events)).split()).count(outcome), 1, events)
+
+
 if __name__ == '__main__':
     unittest.main()

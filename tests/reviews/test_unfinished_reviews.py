@@ -362,5 +362,18 @@ class Reviewer(unittest.TestCase):
                     self.assertEqual(find(result, 'reviewer-checked').state, 'done')
 
 
+class Commissioning(unittest.TestCase):
+    def test_a_hold_does_not_forget_the_reviewer(self):
+        hold = 'put-on-hold', {'waiting-for': 'criminal-proceedings'}
+        reviewer = 'reviewer-appointed', dict.fromkeys(('involved-in-case', 'works-for-agency', 'conflict-of-interest'),
+                                                       False)
+        decided = LOCAL[:-1]
+        labels = [find(follow('durham', *decided, *later), 'local-review-commissioned').to_do_label
+                  for later in ((hold,), (reviewer,), (reviewer, hold))]
+        self.assertEqual(labels[1], labels[2])
+        self.assertNotEqual(labels[0], labels[2])
+        self.assertNotIn('Appoint', str(follow('durham', *decided, reviewer, hold, wait=60)))
+
+
 if __name__ == '__main__':
     unittest.main()

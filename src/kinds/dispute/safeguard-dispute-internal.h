@@ -25,7 +25,6 @@ char *safeguard_dispute_entries_join (const GArray *entries);
 
 #define SAFEGUARD_FIELD_RISK_NOT_KNOWN "risk-not-known"
 #define SAFEGUARD_DISPUTE_ITEM_RISK_AFTER_CLOSURE "risk-after-closure"
-#define SAFEGUARD_DISPUTE_ITEM_ESCALATE_RISK "escalate-for-risk"
 #define SAFEGUARD_DISPUTE_IS_CLOSED "The disagreement is closed."
 #define SAFEGUARD_DISPUTE_STAGE_ENDED "The stage has ended."
 

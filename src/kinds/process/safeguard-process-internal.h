@@ -61,6 +61,8 @@ void safeguard_process_item_use_agreed_date (SafeguardItemParts *parts,
 
 /* --- safeguard-process-undone.c */
 
-/* Marks each such step as ended undone, and names it in the summary. Call it once the steps are
+/* Keeps each urgent step open after closure. If the closure is old history, or a tick says that the
+ * step is no longer needed, it is named as ended undone instead. Call this once the steps are
  * listed. */
-void safeguard_process_name_undone (SafeguardPlan *plan, const SafeguardProceedingRuling *ruling);
+void safeguard_process_keep_urgent_steps (SafeguardPlan *plan,
+                                          const SafeguardProceedingRuling *ruling);

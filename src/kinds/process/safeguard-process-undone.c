@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Names the urgent steps that nobody did before a process closed. */
+/* Follows the urgent steps that nobody did before a process closed. */
 #include "safeguard-process-internal.h"
 
 #include "area/safeguard-area-record-private.h"
@@ -7,6 +7,8 @@
 #include "kinds/common/safeguard-acts-private.h"
 #include "kinds/common/safeguard-entry-order-private.h"
 #include "safeguard-clock-private.h"
+
+#define AFTER_CLOSURE "step-after-closure"
 
 /* An act also counts if a later one implies it. */
 static gboolean
@@ -68,8 +70,8 @@ is_undone (const SafeguardPlan *plan,
          && !came_before_import (plan->result, ruling->procedure, act);
 }
 
-/* The id of the first event that closes the process, or NULL. */
-static const char *
+/* The first event that closes the process, or NULL. */
+static SafeguardEvent *
 find_closure (SafeguardResult *result, const SafeguardProceedingRuling *ruling)
 {
   g_autoptr (GPtrArray) events = safeguard_history_sort_events (result->context.history);
@@ -82,28 +84,66 @@ find_closure (SafeguardResult *result, const SafeguardProceedingRuling *ruling)
 
       if (act != NULL && act->closes != NULL
           && safeguard_event_get_day_number (event) == ruling->progress->closed.day)
-        return safeguard_event_get_id (event);
+        return event;
     }
 
   return NULL;
 }
 
-void
-safeguard_process_name_undone (SafeguardPlan *plan, const SafeguardProceedingRuling *ruling)
+static void
+keep_open (SafeguardPlan *plan, SafeguardChecklistItem *item)
 {
+  SafeguardItemParts parts = *safeguard_checklist_item_peek_parts (item);
+  g_autofree char *why = safeguard_plan_word_step (plan, AFTER_CLOSURE, "why", NULL);
+  g_autofree char *tick = safeguard_plan_word_step (plan, AFTER_CLOSURE, "done-ticked", NULL);
+
+  parts.state = SAFEGUARD_ITEM_STATE_DUE;
+  parts.rule = AFTER_CLOSURE;
+  parts.why = why;
+  parts.tick_label = tick;
+  parts.ended_because = NULL;
+  /* Its timescale stopped with the process. */
+  parts.clock = NULL;
+  parts.due = 0;
+  parts.suggested = FALSE;
+  safeguard_checklist_item_set_parts (item, &parts);
+}
+
+static void
+end_undone (SafeguardChecklistItem *item, SafeguardEvent *closure)
+{
+  SafeguardItemParts parts = *safeguard_checklist_item_peek_parts (item);
+
+  parts.state = SAFEGUARD_ITEM_STATE_NOT_RECORDED;
+  parts.is_ended_undone = TRUE;
+  parts.ended_by = closure != NULL ? safeguard_event_get_id (closure) : NULL;
+  safeguard_checklist_item_set_parts (item, &parts);
+}
+
+void
+safeguard_process_keep_urgent_steps (SafeguardPlan *plan, const SafeguardProceedingRuling *ruling)
+{
+  if (ruling->progress->outcome == NULL)
+    return;
+
   g_autoptr (GPtrArray) undone = g_ptr_array_new ();
+  g_autoptr (GHashTable) ticks = safeguard_step_done_index (plan->result);
+  SafeguardEvent *closure = find_closure (plan->result, ruling);
+  gboolean is_history = closure == NULL || safeguard_result_is_old_entry (plan->result, closure);
 
-  for (guint i = 0; ruling->progress->outcome != NULL && i < plan->items->len; i++)
+  for (guint i = 0; i < plan->items->len; i++)
     {
-      SafeguardItemParts parts = *safeguard_checklist_item_peek_parts (plan->items->pdata[i]);
+      SafeguardChecklistItem *item = plan->items->pdata[i];
 
-      if (!is_undone (plan, ruling, &parts))
+      if (!is_undone (plan, ruling, safeguard_checklist_item_peek_parts (item)))
         continue;
-      parts.state = SAFEGUARD_ITEM_STATE_NOT_RECORDED;
-      parts.is_ended_undone = TRUE;
-      parts.ended_by = find_closure (plan->result, ruling);
-      safeguard_checklist_item_set_parts (plan->items->pdata[i], &parts);
-      g_ptr_array_add (undone, plan->items->pdata[i]);
+      if (is_history || g_hash_table_contains (ticks, safeguard_checklist_item_get_id (item)))
+        {
+          end_undone (item, closure);
+          g_ptr_array_add (undone, item);
+        }
+      else
+        keep_open (plan, item);
     }
   safeguard_milestone_name_undone (plan, undone);
 }
