@@ -59,6 +59,8 @@ MEMBERS: dict[str, Json] = {
     'owner': {'description': "List only this agency's tasks, such as `police`. The list also has every warning, all "
                              'work to protect a child and any task whose agency is not certain. The summary is still '
                              "about everyone's work."},
+    'by': {'description': "Give `team` to get each team's morning list in `teams`. It cannot be given with `owner`, "
+                          '`from`, `to` or `icalendar`.'},
     'kind': {'description': 'concern, incident, dispute, meeting, fund, audit, risk, partnership or process.'},
     'type': {'description': 'The type of event, such as `authority-aware`. The route `describe` lists them.'},
     'fields': {'description': "The event's fields. A null is ignored, so use an empty string to remove a field. "
@@ -138,7 +140,7 @@ ROUTES = [
           'application/vnd.openxmlformats-officedocument.wordprocessingml.document text/html', DOCUMENT,
           'record* document* at', REVIEW, 'file'),
     Route('/v1/due', 'listDue', 'List the due dates in many records', 'diary', DIARY,
-          'records* at from to owner icalendar earlier stamp', MANY),
+          'records* at from to owner by icalendar earlier stamp', MANY),
     Route('/v1/due/rows', 'getDueRows', 'List due dates as flat rows', 'due-rows', DIARY,
           'records* at from to owner', MANY, 'due_rows'),
     Route('/v1/due/csv', 'getDueCsv', 'List due dates as CSV', 'text/csv', DIARY,

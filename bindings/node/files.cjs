@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 'use strict';
-// Reads the files of a list. The library chooses them. A browser does not load this file.
+// Reads files. The library chooses those of a list. A browser does not load this file.
 // @ts-ignore: the package does not depend on Node.js's type definitions.
 const [fs, {Buffer}] = [require('node:fs'), require('node:buffer')];
 const addon = require('./safeguard.node');
@@ -77,4 +77,13 @@ function readPath(path, isAlone) {
   return {files, paths, misnamed: [...misnamed], others: answer.found['other-files'], nights: answer.found.nights};
 }
 
-module.exports = {readPath};
+/**
+ * @param {string} path
+ * @param {string} field the argument, for an error
+ */
+function readOneFile(path, field) {
+  const data = readFile(Buffer.from(checkText(path)), MAX_BYTES);
+  return data ? {name: path, data} : refuse('file-unreadable', `${path} cannot be read. Check its name and folder`, field);
+}
+
+module.exports = {readOneFile, readPath};

@@ -70,3 +70,15 @@ export async function listDue(): Promise<string[]> {
   result.due.filter(clock => clock.stateId === 'overdeu');
   return result.due.map(clock => `${clock.name} ${clock.due} ${clock.overdue} ${result.concern?.level?.name}`);
 }
+
+import {Funding, Governance, Reviews} from 'libsafeguard';
+
+export function useHandles(area: Area): void {
+  new Reviews(area).ask([{type: 'authority-aware', at: '2027-01-04'}], new Date()).notification?.dueText satisfies string | null | undefined;
+  new Funding(area).start().importExtract('bank.yaml', new Uint8Array()).added satisfies string[];
+  new Governance(area).start(null, 'k-1', 'risk');
+  // @ts-expect-error: a concern is not part of governance
+  new Governance(area).ask([], null, 'concern');
+  // @ts-expect-error: an event needs its type
+  new Reviews(area).ask([{at: '2027-01-04'}]);
+}

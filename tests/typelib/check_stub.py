@@ -37,6 +37,13 @@ def record(policy: Safeguard.Policy, partnership: Safeguard.Partnership) -> None
     Safeguard.Vote(policy.governance, 'summon').cast('police', 'yes')
     Safeguard.Catalogue(pathlib.Path(name) for name in ('a.yaml', 'b.yaml'))
 
+def use_the_handles(area: Safeguard.Area) -> None:
+    clock = Safeguard.Reviews(area).ask([{'type': 'authority-aware'}], datetime.date(2027, 1, 4)).notification
+    risk = Safeguard.Governance(area).start(None, 'k-1', kind='risk')
+    print(clock and clock.due, risk.to_typed().id, Safeguard.Thresholds(area).find_level(['neglect'], age=7).duty)
+    print(area.sync_folder('rows.csv', 'cases', dry_run=True)['in_danger'])
+    print([team['headline'] for team in area.list_due('cases', by='team').teams or []])
+
 def use_an_area() -> None:
     area = Safeguard.Area.open('leeds', packs=['ours.yaml'], now=datetime.date(2026, 12, 22))
     record = area.create('incident', 'r-1')

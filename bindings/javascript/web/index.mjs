@@ -2,6 +2,7 @@
 /* global LIBRARY_VERSION */
 import {Area as SharedArea, AreaRecord} from '../../node/area.cjs';
 import {answerBy, checkObject, checkOptions, refuse, Door as SharedDoor, SafeguardError} from '../../node/door.cjs';
+import {Thresholds, Governance, Reviews, Escalation, Funding} from '../../node/subjects.cjs';
 import {answer, load, parts, version as versionOf, watchedBy, writeFile} from './engine.mjs';
 import {answerLater, close, open as openPacks} from './later.mjs';
 
@@ -10,7 +11,7 @@ answerBy({open: openPacks, answer, answerLater, close, findRecords: undefined, l
 
 /** The version of the library. */
 export const version = LIBRARY_VERSION;
-export {AreaRecord, SafeguardError};
+export {AreaRecord, SafeguardError, Thresholds, Governance, Reviews, Escalation, Funding};
 
 /**
  * Takes the option `progress` out of those that the library knows.

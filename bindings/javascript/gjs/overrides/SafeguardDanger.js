@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // A call stops at its first mistake, but the rest of its input may report danger. The library decides whether it does.
-/* exported addAdvice, addAdviceForCall, keepIterators, makeStandIn */
+/* exported addAdvice, addAdviceForCall, addAdviceForEvents, keepIterators, makeStandIn */
 const {GLib} = imports.gi;
 
 /**
@@ -250,4 +250,18 @@ function addAdvice(error, record, {present, facts, events}, fill) { // eslint-di
         askRecord(record),
     ].find(Boolean);
     return startWith(error, advice);
+}
+
+/**
+ * For a call of the Area API that could not convert one of its values.
+ *
+ * @param {any} error
+ * @param {any[]} events
+ * @returns {any} the error to throw, which starts with the advice if the other values report danger
+ */
+function addAdviceForEvents(error, events) { // eslint-disable-line no-unused-vars
+    const isPlain = value => ['string', 'boolean'].includes(typeof value) ||
+        (Array.isArray(value) && value.every(item => typeof item === 'string'));
+    const listValues = event => list(event).filter(pair => Array.isArray(pair) && isPlain(pair[1]));
+    return hasAdvice(error) ? error : startWith(error, search({events: events.map(event => new Map(listValues(event)))}));
 }
