@@ -32,6 +32,24 @@ test('examples', python,
   suite: 'examples',
   timeout: 120,
 )
+handle_programs = []
+foreach subject : ['thresholds', 'governance', 'reviews', 'escalation', 'funding']
+  handle_programs += executable('example-handle-' + subject, '..' / '..' / 'examples' / 'handles' / subject + '.c',
+    dependencies: safeguard_dep)
+  # As a C test, it also runs in Valgrind and the sanitizers.
+  test('example-handle-' + subject, handle_programs[-1], env: no_installed_packs)
+endforeach
+handles_env = example_env
+handles_env.set('PKG_CONFIG_PATH', meson.project_build_root() / 'meson-uninstalled')
+handles_env.set('LD_LIBRARY_PATH', meson.project_build_root() / 'src')
+if tests_pygobject_and_gjs
+  handles_env.set('GJS', gjs.full_path())
+endif
+if get_option('b_sanitize') != 'none'
+  handles_env.set('SANITIZED', '1')
+endif
+test('examples-handles', python, args: [files('test_handles.py'), handle_programs], depends: example_depends,
+  env: handles_env, suite: 'examples', timeout: 120)
 example_demo = executable('example-demo', '..' / '..' / 'examples' / 'demo' / 'demo.c', dependencies: optimised_safeguard_dep)
 test('examples-demo', python,
   args: [files('test_demo.py'), example_demo, tests_pygobject_and_gjs ? [gjs.full_path()] : []],
