@@ -51,9 +51,8 @@ REPLACEMENTS = {
 REPLACEMENTS.update({f'{name}Ruling': REPLACEMENTS[name] for name in (
     'Assurance', 'Attendance', 'Check', 'DecisionLog', 'Journey', 'Partnership', 'Workstream')})
 REPLACEMENTS['InformationRuling'] = REPLACEMENTS['InformationLog']
-HANDLE_NOTE = ('This class is used with [the subject handles](reference-subject-handles.html), which are supported for '
-               '[a single question](handles.html). See '
-               '[when to use a record instead](reference-subject-handles.html#when-to-use-a-record-instead).')
+HANDLE_NOTE = ("This class is used with [the handles' older calls](reference-subject-handles.html). In a new program, "
+               '[give a handle a list of events](handles.html) instead.')
 
 # Each subject's name, guide, kind of record and handle.
 SUBJECTS = [
@@ -66,7 +65,7 @@ SUBJECTS = [
 AREA_API = {
     'Area': "Open a council's rules",
     'AreaRecord': 'Record what happened',
-    'Result': 'Evaluate the record',
+    'Result': 'Read the answer',
     'Summary': 'Show what to do, who, by when and why',
     'ChecklistItem': 'List every step',
     'NextStep': 'Offer the steps to record next',
@@ -87,8 +86,8 @@ def add_notes(gir: ElementTree.ElementTree) -> None:
     for name, advice in REPLACEMENTS.items():
         add(name, before=f'**For the subject handles.** {advice}\n\n{HANDLE_NOTE}')
     for _subject, guide, kind, handle in SUBJECTS:
-        add(handle, after=f'Use this subject handle for [a single question](handles.html). For a case '
-                          f'that you keep, use [class@AreaRecord] with [the kind `{kind}`]({guide}.html).')
+        add(handle, after=f'Make this handle from an [class@Area], and then [ask it or start a record](handles.html) '
+                          f'of [the kind `{kind}`]({guide}.html).')
 
 
 def link(name: str) -> str:
@@ -100,16 +99,15 @@ def write_start() -> str:
     rows = ''.join(f'<tr><td><a href="{guide}.html">{subject}</a></td><td><code>{kind}</code></td>'
                    f'<td>{link(handle)}</td></tr>\n' for subject, guide, kind, handle in SUBJECTS)
     return f'''
-<section id="start-here"><h4>Start here: the Area API</h4><div class="docblock">
+<section id="start-here"><h4>Start here: the five handles</h4><div class="docblock">
+<p>Open an area, make a subject's handle, and then <a href="handles.html">ask it or start a record</a>.</p>
+<table><tr><th>Subject</th><th>Kind of record</th><th>Handle</th></tr>
+{rows}</table>
 <ol>{steps}</ol>
 <p>Follow the tutorial for <a href="c.html">C</a>, <a href="python.html">Python</a> or
 <a href="javascript.html">JavaScript</a>, and then read <a href="api.html">The API</a>.</p>
-<p>Each subject has a kind of record for a case that you keep, and a subject handle for
-<a href="handles.html">a single question</a>.</p>
-<table><tr><th>Subject</th><th>Kind of record</th><th>Subject handle</th></tr>
-{rows}</table>
 <p>The classes <code>Concern</code>, <code>Incident</code>, <code>Meeting</code>, <code>Dispute</code> and
-<code>Fund</code> are what <a href="reference-subject-handles.html">the subject handles</a> take.
+<code>Fund</code> are what <a href="reference-subject-handles.html">the handles' older calls</a> take.
 They cannot be saved.</p>
 </div></section>
 '''

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The demo: keeps a record for each of the five subjects, and prints the answer after each event.
+/* The demo: starts a record from each subject's handle, and prints the answer after each event.
  * Usage: demo [AREA] */
 #include <locale.h>
 #include <safeguard/safeguard.h>
@@ -17,9 +17,49 @@ typedef struct
 typedef struct
 {
   const char *title;
-  const char *kind;
+  SafeguardAreaRecord *(*start) (SafeguardArea *area, GError **error);
   const Entry *entries;
 } Subject;
+
+static SafeguardAreaRecord *
+start_concern (SafeguardArea *area, GError **error)
+{
+  g_autoptr (SafeguardThresholds) handle = safeguard_thresholds_new (area, error);
+
+  return handle != NULL ? safeguard_thresholds_start (handle, NULL, NULL, error) : NULL;
+}
+
+static SafeguardAreaRecord *
+start_meeting (SafeguardArea *area, GError **error)
+{
+  g_autoptr (SafeguardGovernance) handle = safeguard_governance_new (area, error);
+
+  return handle != NULL ? safeguard_governance_start (handle, "meeting", NULL, NULL, error) : NULL;
+}
+
+static SafeguardAreaRecord *
+start_incident (SafeguardArea *area, GError **error)
+{
+  g_autoptr (SafeguardReviews) handle = safeguard_reviews_new (area, error);
+
+  return handle != NULL ? safeguard_reviews_start (handle, NULL, NULL, error) : NULL;
+}
+
+static SafeguardAreaRecord *
+start_dispute (SafeguardArea *area, GError **error)
+{
+  g_autoptr (SafeguardEscalation) handle = safeguard_escalation_new (area, error);
+
+  return handle != NULL ? safeguard_escalation_start (handle, NULL, NULL, error) : NULL;
+}
+
+static SafeguardAreaRecord *
+start_fund (SafeguardArea *area, GError **error)
+{
+  g_autoptr (SafeguardFunding) handle = safeguard_funding_new (area, error);
+
+  return handle != NULL ? safeguard_funding_start (handle, NULL, NULL, error) : NULL;
+}
 
 /* clang-format off */
 static const Entry concern[] = {
@@ -92,15 +132,15 @@ static const Entry fund[] = {
 
 static const Subject subjects[] = {
     {"1. Thresholds: a child's case, from a teacher's concern to closure",
-     SAFEGUARD_KIND_CONCERN, concern},
+     start_concern, concern},
     {"2. Governance: the executive meets to agree its budget",
-     SAFEGUARD_KIND_MEETING, meeting},
+     start_meeting, meeting},
     {"3. Rapid reviews: a child is seriously harmed, and abuse is suspected",
-     SAFEGUARD_KIND_INCIDENT, incident},
+     start_incident, incident},
     {"4. Escalation: a school disagrees with children's social care",
-     SAFEGUARD_KIND_DISPUTE, dispute},
+     start_dispute, dispute},
     {"5. The pooled fund: three partners pay in",
-     SAFEGUARD_KIND_FUND, fund},
+     start_fund, fund},
 };
 /* clang-format on */
 
@@ -193,8 +233,7 @@ run (const char *name, GError **error)
     return FALSE;
   for (gsize i = 0; i < G_N_ELEMENTS (subjects); i++)
     {
-      g_autoptr (SafeguardAreaRecord) record
-          = safeguard_area_create (area, subjects[i].kind, NULL, error);
+      g_autoptr (SafeguardAreaRecord) record = subjects[i].start (area, error);
 
       if (record == NULL)
         return FALSE;

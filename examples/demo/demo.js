@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-// The demo: keeps a record for each of the five subjects, and prints the answer after each event.
+// The demo: starts a record from each subject's handle, and prints the answer after each event.
 // Usage: gjs -m demo.js [AREA]
 import GLib from 'gi://GLib';
 import Safeguard from 'gi://Safeguard?version=1';
@@ -9,13 +9,13 @@ const calendar = area.find_policy(null).get_calendar();
 const today = GLib.DateTime.new_now_utc().format('%F');
 
 /**
- * @param {string} kind
+ * @param {{start: () => Safeguard.AreaRecord}} handle
  * @param {string} title
  * @returns {Safeguard.AreaRecord}
  */
-function start(kind, title) {
+function start(handle, title) {
     print(`\n${title}`);
-    return area.create(kind);
+    return handle.start();
 }
 
 /**
@@ -47,7 +47,7 @@ function showLevel(record) {
     print(`${' '.repeat(32)}Level of need: ${level?.name ?? suggested}`);
 }
 
-const concern = start(Safeguard.KIND_CONCERN, "1. Thresholds: a child's case, from a teacher's concern to closure");
+const concern = start(new Safeguard.Thresholds(area), "1. Thresholds: a child's case, from a teacher's concern to closure");
 enter(concern, 85, 'Neglect is reported', Safeguard.CONCERN_EVENT_FACTS,
     {'record-keeper': 'social-worker', reporter: 'teacher', age: 7, neglect: true, 'significant-welfare-concern': true});
 showLevel(concern);
@@ -61,7 +61,7 @@ enter(concern, 50, 'The plan covers it', Safeguard.CONCERN_EVENT_REPORT_DECIDED,
     {covers: 'repeat', outcome: 'within-plan', reason: 'Known'});
 enter(concern, 5, 'Work finished', Safeguard.CONCERN_EVENT_CASE_CLOSED);
 
-const meeting = start(Safeguard.KIND_MEETING, '2. Governance: the executive meets to agree its budget');
+const meeting = start(new Safeguard.Governance(area), '2. Governance: the executive meets to agree its budget');
 enter(meeting, 1, 'Meeting opens', Safeguard.MEETING_EVENT_OPENED, {body: 'executive'});
 enter(meeting, 1, 'Council attends', Safeguard.MEETING_EVENT_ATTENDED, {person: 'p1', agency: 'local-authority'});
 enter(meeting, 1, 'Health attends', Safeguard.MEETING_EVENT_ATTENDED, {person: 'p2', agency: 'health'});
@@ -69,7 +69,7 @@ enter(meeting, 1, 'Police attend', Safeguard.MEETING_EVENT_ATTENDED, {person: 'p
 enter(meeting, 1, 'Police vote against', Safeguard.MEETING_EVENT_VOTE,
     {decision: 'budget', 'local-authority': 'yes', health: 'yes', police: 'no'});
 
-const incident = start(Safeguard.KIND_INCIDENT, '3. Rapid reviews: a child is seriously harmed, and abuse is suspected');
+const incident = start(new Safeguard.Reviews(area), '3. Rapid reviews: a child is seriously harmed, and abuse is suspected');
 enter(incident, 14, 'Harm is reported', Safeguard.INCIDENT_EVENT_FACTS,
     {'child-seriously-harmed': true, 'abuse-or-neglect-known-or-suspected': true, 'in-area': true});
 enter(incident, 14, 'Council informed', Safeguard.INCIDENT_EVENT_AUTHORITY_AWARE);
@@ -81,7 +81,7 @@ enter(incident, 12, 'Panel notified', Safeguard.INCIDENT_EVENT_NOTIFICATION_SENT
 enter(incident, 1, 'No further review', Safeguard.INCIDENT_EVENT_NO_REVIEW_DECIDED);
 enter(incident, 1, 'Rapid review sent', Safeguard.INCIDENT_EVENT_RAPID_REVIEW_SENT);
 
-const dispute = start(Safeguard.KIND_DISPUTE, "4. Escalation: a school disagrees with children's social care");
+const dispute = start(new Safeguard.Escalation(area), "4. Escalation: a school disagrees with children's social care");
 enter(dispute, 6, 'School challenges', Safeguard.DISPUTE_EVENT_RAISED,
     {by: 'school', parties: ['school', 'local-authority']});
 enter(dispute, 5, 'Social care responds', Safeguard.DISPUTE_EVENT_RESPONDED, {by: 'local-authority'});
@@ -90,7 +90,7 @@ enter(dispute, 3, 'Child is in danger', Safeguard.DISPUTE_EVENT_IMMEDIATE_RISK);
 enter(dispute, 3, 'Child is made safe', Safeguard.DISPUTE_EVENT_IMMEDIATE_RISK_ENDED);
 enter(dispute, 2, 'Managers agree', Safeguard.DISPUTE_EVENT_RESOLVED);
 
-const fund = start(Safeguard.KIND_FUND, '5. The pooled fund: three partners pay in');
+const fund = start(new Safeguard.Funding(area), '5. The pooled fund: three partners pay in');
 enter(fund, 1, 'Council pays in', Safeguard.FUND_EVENT_RECEIVED,
     {from: 'local-authority', pounds: 120000});
 enter(fund, 1, 'Health pays in', Safeguard.FUND_EVENT_RECEIVED, {from: 'health', pounds: 60000});

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""The demo: keeps a record for each of the five subjects, and prints the answer after each event.
+"""The demo: starts a record from each subject's handle, and prints the answer after each event.
 
 Usage: demo.py [AREA]
 """
@@ -7,16 +7,16 @@ import sys
 from datetime import datetime, timezone
 from typing import Any
 
-from safeguard import Area, AreaRecord, Door
+from safeguard import Area, AreaRecord, Door, Escalation, Funding, Governance, Reviews, Thresholds
 
 area = Area.open(sys.argv[1] if len(sys.argv) > 1 else 'leeds')
 door = Door()
 today = datetime.now(timezone.utc).date()
 
 
-def start(kind: str, title: str) -> AreaRecord:
+def start(handle: Thresholds | Governance | Reviews | Escalation | Funding, title: str) -> AreaRecord:
     print(f'\n{title}')
-    return area.create(kind)
+    return handle.start()
 
 
 def enter(record: AreaRecord, working_days_ago: int, label: str, event: str, **fields: Any) -> None:
@@ -36,7 +36,7 @@ def show_level(record: AreaRecord) -> None:
     print(f'{"":32}Level of need: {details.level.name if details.level else suggested}')
 
 
-concern = start('concern', "1. Thresholds: a child's case, from a teacher's concern to closure")
+concern = start(Thresholds(area), "1. Thresholds: a child's case, from a teacher's concern to closure")
 enter(concern, 85, 'Neglect is reported', 'facts',
       record_keeper='social-worker', reporter='teacher', age=7, neglect=True, significant_welfare_concern=True)
 show_level(concern)
@@ -49,7 +49,7 @@ enter(concern, 50, 'New report of neglect', 'facts', id='repeat', neglect=True)
 enter(concern, 50, 'The plan covers it', 'report-decided', covers='repeat', outcome='within-plan', reason='Known')
 enter(concern, 5, 'Work finished', 'case-closed')
 
-meeting = start('meeting', '2. Governance: the executive meets to agree its budget')
+meeting = start(Governance(area), '2. Governance: the executive meets to agree its budget')
 enter(meeting, 1, 'Meeting opens', 'opened', body='executive')
 enter(meeting, 1, 'Council attends', 'attended', person='p1', agency='local-authority')
 enter(meeting, 1, 'Health attends', 'attended', person='p2', agency='health')
@@ -57,7 +57,7 @@ enter(meeting, 1, 'Police attend', 'attended', person='p3', agency='police')
 enter(meeting, 1, 'Police vote against', 'vote',
       decision='budget', local_authority='yes', health='yes', police='no')
 
-incident = start('incident', '3. Rapid reviews: a child is seriously harmed, and abuse is suspected')
+incident = start(Reviews(area), '3. Rapid reviews: a child is seriously harmed, and abuse is suspected')
 enter(incident, 14, 'Harm is reported', 'facts',
       child_seriously_harmed=True, abuse_or_neglect_known_or_suspected=True, in_area=True)
 enter(incident, 14, 'Council informed', 'authority-aware')
@@ -67,7 +67,7 @@ enter(incident, 12, 'Panel notified', 'notification-sent')
 enter(incident, 1, 'No further review', 'no-review-decided')
 enter(incident, 1, 'Rapid review sent', 'rapid-review-sent')
 
-dispute = start('dispute', "4. Escalation: a school disagrees with children's social care")
+dispute = start(Escalation(area), "4. Escalation: a school disagrees with children's social care")
 enter(dispute, 6, 'School challenges', 'raised', by='school', parties=['school', 'local-authority'])
 enter(dispute, 5, 'Social care responds', 'responded', by='local-authority')
 enter(dispute, 4, 'School escalates', 'escalated', by='school')
@@ -75,7 +75,7 @@ enter(dispute, 3, 'Child is in danger', 'immediate-risk')
 enter(dispute, 3, 'Child is made safe', 'immediate-risk-ended')
 enter(dispute, 2, 'Managers agree', 'resolved')
 
-fund = start('fund', '5. The pooled fund: three partners pay in')
+fund = start(Funding(area), '5. The pooled fund: three partners pay in')
 enter(fund, 1, 'Council pays in', 'received', from_='local-authority', pounds=120000)
 enter(fund, 1, 'Health pays in', 'received', from_='health', pounds=60000)
 enter(fund, 1, 'Police pay in', 'received', from_='police', pounds=20000)

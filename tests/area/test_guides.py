@@ -51,16 +51,14 @@ def plain(fields):
 
 
 def from_python(source, run):
-    found, add, create = {}, AreaRecord.add, Area.create
+    found, add = {}, AreaRecord.add
 
-    def creating(self, kind, *rest):
-        record = create(self, kind, *rest)
-        found[id(record)] = (record, kind, [])
-        return record
+    def list_entries(record):
+        return found.setdefault(id(record), (record, record.kind, []))[2]
 
     def adding(self, type_, fields=None, /, **named):
         event = add(self, type_, fields, **named)
-        found[id(self)][2].append((type_, {'id': event, **plain({**(fields or {}), **named})}))
+        list_entries(self).append((type_, {'id': event, **plain({**(fields or {}), **named})}))
         return event
 
     def importing(self, *given, real=AreaRecord.import_extract):
@@ -68,15 +66,15 @@ def from_python(source, run):
         done = real(self, *given)
         for event in json.loads(self.to_json())['events'][before:]:
             kept = {key: event[key] for key in ('at', 'from', 'heading', 'pence') if key in event}
-            found[id(self)][2].append((event['type'], kept))
+            list_entries(self).append((event['type'], kept))
         return done
     real = AreaRecord.import_extract
-    Area.create, AreaRecord.add, AreaRecord.import_extract = creating, adding, importing
+    AreaRecord.add, AreaRecord.import_extract = adding, importing
     try:
         with contextlib.redirect_stdout(io.StringIO()):
             run()
     finally:
-        Area.create, AreaRecord.add, AreaRecord.import_extract = create, add, real
+        AreaRecord.add, AreaRecord.import_extract = add, real
     return [(source, kind, entries) for _, kind, entries in found.values()]
 
 

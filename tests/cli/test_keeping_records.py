@@ -523,9 +523,9 @@ class Words(RecordTest):
         self.add(re.search(r'\[(\d+)\]', self.text('show', 'r.json'))[1] + ' pounds=19.99')
         self.assertEqual([(event['type'], event['pence']) for event in self.events()[2:]], [('received', 1999)])
 
-    def test_the_entries_in_the_readme_work(self):
+    def test_the_entries_in_the_guide_to_the_handles_work(self):
         """A row with no kind adds to the record of the row above."""
-        rows = re.findall(r'\| (?:`([a-z]+)` )?\| `([^`]+)` \|$', (ROOT / 'README.md').read_text('utf-8'), re.M)
+        rows = re.findall(r'\| (?:`([a-z]+)` )?\| `([^`]+)` \|$', (ROOT / 'doc/handles.md').read_text('utf-8'), re.M)
         self.assertCountEqual([kind for kind, _ in rows if kind], KINDS)
         self.assertLessEqual({'attended', 'spent'}, {entry.split()[0] for _, entry in rows})
         for kind, entry in rows:
