@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Erasing an event. This is the only change that rewrites stored events. */
 #include "safeguard-area-internal.h"
+#include "safeguard-bookings-private.h"
 #include "safeguard-area-event-private.h"
 
 #include <string.h>
@@ -23,6 +24,7 @@ static const struct
 {
   const char *type, *field;
 } links[] = {{SAFEGUARD_EVENT_NOTE_REVIEWED, "note"},
+             {SAFEGUARD_EVENT_STEP_BOOKED, SAFEGUARD_FIELD_STEP},
              {SAFEGUARD_EVENT_STEP_DONE, SAFEGUARD_FIELD_STEP},
              {SAFEGUARD_EVENT_STEP_REOPENED, SAFEGUARD_FIELD_STEP},
              {"signed-off", "vote"},
@@ -117,15 +119,16 @@ find_current (const Erasing *self, SafeguardEvent *event)
 static gboolean
 is_derived (const Erasing *self, SafeguardEvent *event)
 {
-  const char *type = safeguard_event_get_event_type (event), *named = NULL;
+  const char *type = safeguard_event_get_event_type (event), *field = NULL;
   const char *id = safeguard_event_get_id (self->target);
 
   for (guint i = 0; i < G_N_ELEMENTS (links); i++)
     if (g_str_equal (type, links[i].type))
-      named = get_text (event, links[i].field);
-  if (named == NULL
-      || !(g_str_equal (type, SAFEGUARD_EVENT_STEP_DONE)
-           || g_str_equal (type, SAFEGUARD_EVENT_STEP_REOPENED)))
+      field = links[i].field;
+
+  const char *named = field != NULL ? get_text (event, field) : NULL;
+
+  if (named == NULL || !g_str_equal (field, SAFEGUARD_FIELD_STEP))
     return g_strcmp0 (named, id) == 0;
 
   /* The id of a checklist item ends with the event that started it. */

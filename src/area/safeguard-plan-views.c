@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* A result's due dates and next steps, from its ranked checklist. */
 #include "safeguard-area-internal.h"
+#include "safeguard-bookings-private.h"
 
 #include "safeguard-clock-private.h"
 #include "safeguard-lazy-table-private.h"
@@ -123,6 +124,38 @@ offer_advice (const SafeguardPlan *plan, GPtrArray *steps)
     safeguard_result_add_step (plan->result, steps, fields, NULL);
 }
 
+/* Any open task's form comes before these. */
+static void
+offer_awaited (const SafeguardPlan *plan, GPtrArray *steps)
+{
+  g_autoptr (GPtrArray) none = g_ptr_array_new ();
+
+  for (guint i = 0; i < plan->ranked->len; i++)
+    {
+      const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->ranked->pdata[i]);
+      SafeguardNextStep *step = safeguard_plan_awaits (plan, item)
+                                        && !safeguard_next_steps_find (steps, item->act, NULL)
+                                    ? take_step (plan, none, item->act)
+                                    : NULL;
+
+      if (step != NULL)
+        g_ptr_array_add (steps, step);
+    }
+}
+
+static void
+offer_booking (const SafeguardPlan *plan, GPtrArray *steps)
+{
+  if (plan->answer.danger
+      || !safeguard_bookings_include (plan->result->kind, SAFEGUARD_EVENT_STEP_BOOKED))
+    return;
+
+  g_autoptr (SafeguardFields) fields = safeguard_bookings_describe (plan);
+
+  if (fields != NULL)
+    safeguard_result_add_step (plan->result, steps, fields, NULL);
+}
+
 /* Takes out the forms that the kind made for one task each, which no other task can share. */
 static GPtrArray *
 take_own_forms (GPtrArray *offered)
@@ -164,7 +197,9 @@ safeguard_plan_list_steps (SafeguardResult *result)
                 steps);
   g_ptr_array_extend_and_steal (steps, offered);
   g_ptr_array_extend_and_steal (steps, own);
+  offer_awaited (plan, steps);
   offer_advice (plan, steps);
+  offer_booking (plan, steps);
   safeguard_plan_link_outcomes (plan, steps);
   /* The review of a note comes first, because the advice depends on it. */
   for (guint i = 0, n = 0; i < steps->len; i++)

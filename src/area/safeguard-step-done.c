@@ -27,8 +27,12 @@ add_withdrawals (SafeguardField *step, const SafeguardPlan *plan)
   for (guint i = 0; i < plan->ranked->len; i++)
     {
       const SafeguardItemParts *item = safeguard_checklist_item_peek_parts (plan->ranked->pdata[i]);
+      gboolean is_awaited = safeguard_plan_awaits (plan, item);
 
-      if (item->tick_label == NULL || !safeguard_item_parts_is_open (item)
+      if (is_awaited && takes_step_done (item))
+        safeguard_field_add_choice (
+            step, item->id, safeguard_checklist_item_get_to_do_label (plan->ranked->pdata[i]));
+      if (item->tick_label == NULL || !(safeguard_item_parts_is_open (item) || is_awaited)
           || takes_step_done (item))
         continue;
 

@@ -106,9 +106,7 @@ print_item (SafeguardTable *checklist, guint row, GHashTable *numbers, Safeguard
   gboolean is_overdue = g_str_equal (state, "overdue");
   gboolean is_open = is_overdue || g_str_equal (state, "due");
   guint number
-      = is_open
-            ? safeguard_cli_get_task_number (numbers, safeguard_cli_get_cell (checklist, row, "id"))
-            : 0;
+      = safeguard_cli_get_task_number (numbers, safeguard_cli_get_cell (checklist, row, "id"));
   g_autofree char *prefix = number > 0 ? g_strdup_printf ("[%u] ", number) : g_strdup ("");
 
   g_string_prepend (text, prefix);

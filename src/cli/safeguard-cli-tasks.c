@@ -26,10 +26,12 @@ find_item (JsonObject *answer, const char *id)
   return safeguard_json_find (answer, "checklist", "id", id);
 }
 
+/* Work that another agency must do is not open, but it can be recorded. */
 static gboolean
-is_task (JsonObject *item)
+is_task (JsonObject *answer, JsonObject *item)
 {
-  return is_open (item) && safeguard_json_text (item, "act") != NULL;
+  return (is_open (item) && safeguard_json_text (item, "act") != NULL)
+         || safeguard_json_list_has (answer, "awaited", safeguard_json_text (item, "id"));
 }
 
 /* A number comes from the item's id, so it means the same whatever is recorded in between. */
@@ -69,8 +71,8 @@ safeguard_cli_index_tasks (JsonObject *answer)
     {
       JsonObject *item = safeguard_json_element (answer, "checklist", i);
 
-      for (guint n = is_task (item) ? make_long_number (item) : 0; count_uses (uses, n) == 1;
-           n /= 10)
+      for (guint n = is_task (answer, item) ? make_long_number (item) : 0;
+           count_uses (uses, n) == 1; n /= 10)
         g_hash_table_insert (numbers, (gpointer)safeguard_json_text (item, "id"),
                              GUINT_TO_POINTER (n));
     }
@@ -107,6 +109,34 @@ safeguard_cli_evaluate_tasks (SafeguardCommand *command)
   return safeguard_cli_send_file (command, "record-evaluate", keys);
 }
 
+/* The library gives the notice of late work in pieces, so that each task can have its number. */
+static void
+number_late_work (JsonObject *answer, GHashTable *numbers)
+{
+  JsonObject *summary = safeguard_json_object (answer, "summary");
+  g_autoptr (GString) plain = g_string_new (NULL), numbered = g_string_new (NULL);
+
+  for (guint i = 0; i < safeguard_json_length (answer, "no_news"); i++)
+    {
+      JsonObject *piece = safeguard_json_element (answer, "no_news", i);
+      guint n
+          = safeguard_cli_get_task_number (numbers, safeguard_json_text (piece, "checklist_id"));
+
+      if (n != 0)
+        g_string_append_printf (numbered, "[%u] ", n);
+      g_string_append (numbered, safeguard_json_text (piece, "text"));
+      g_string_append (plain, safeguard_json_text (piece, "text"));
+    }
+  for (guint i = 0; i < safeguard_json_length (summary, "other_notices"); i++)
+    {
+      JsonNode *notice
+          = json_array_get_element (json_object_get_array_member (summary, "other_notices"), i);
+
+      if (g_strcmp0 (json_node_get_string (notice), plain->str) == 0)
+        json_node_set_string (notice, numbered->str);
+    }
+}
+
 guint
 safeguard_cli_number_tasks (JsonObject *answer)
 {
@@ -126,6 +156,7 @@ safeguard_cli_number_tasks (JsonObject *answer)
       json_object_set_string_member (step, "do", text);
       json_object_set_int_member (step, "number", n);
     }
+  number_late_work (answer, numbers);
 
   return g_hash_table_size (numbers);
 }

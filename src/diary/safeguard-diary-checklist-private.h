@@ -13,6 +13,8 @@ void safeguard_diary_list_entries (char *record,
                                    GHashTable *owner_cache,
                                    GPtrArray *open,
                                    GPtrArray *ended);
+/* Adds an entry to @out for each booking, whether or not it still applies. */
+void safeguard_diary_list_bookings (char *record, SafeguardResult *result, GPtrArray *out);
 /* Notes what would be recorded to complete @item, such as a payment from the police for one year.
  * A task that starts again has another id, but the same entry completes it. */
 void safeguard_diary_entry_identify_task (SafeguardDiaryEntry *self,

@@ -19,8 +19,8 @@ static const struct
     {"dispute", "stages",
      "acknowledged adviser-commissioned adviser-reported at-risk at-risk-ended decided escalated "
      "immediate-risk immediate-risk-ended mediated partners-split paused raised redated reopened "
-     "resolved responded resumed withdrawn"},
-    {"process", NULL, "opened" RECOMMENDATION_EVENTS},
+     "resolved responded resumed step-booked withdrawn"},
+    {"process", NULL, "opened step-booked" RECOMMENDATION_EVENTS},
     {"meeting", "attendance decisions matters-arising",
      "action-reviewed apologies arrived attended cancelled decision decision-confirmed discussion "
      "interest-declared item left opened planned signed-off vote"},

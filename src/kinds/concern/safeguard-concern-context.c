@@ -80,15 +80,19 @@ describe_history (const SafeguardCasework *casework)
   return g_string_free (text, FALSE);
 }
 
+gboolean
+safeguard_concern_is_with_social_care (const SafeguardConcernFile *file, gboolean is_for_report)
+{
+  return safeguard_casework_is (file->casework, SAFEGUARD_TERM_SOCIAL_CARE_TOLD)
+         || (!is_for_report && safeguard_casework_is (file->casework, SAFEGUARD_TERM_HELD));
+}
+
 const char *
 safeguard_concern_say_awaited (SafeguardConcernItems *self,
                                const char *step,
                                gboolean is_for_report)
 {
-  const SafeguardCasework *casework = self->file->casework;
-  gboolean is_with_social_care
-      = safeguard_casework_is (casework, SAFEGUARD_TERM_SOCIAL_CARE_TOLD)
-        || (!is_for_report && safeguard_casework_is (casework, SAFEGUARD_TERM_HELD));
+  gboolean is_with_social_care = safeguard_concern_is_with_social_care (self->file, is_for_report);
   /* Someone who reads that they are waiting may think that the referral has been made. */
   const char *start = is_with_social_care ? "Waiting for children's social care: "
                                           : "For children's social care, once you tell them: ";

@@ -7,12 +7,12 @@ tasks:
   See the child: [see-child, see-in-assessment, see-in-enquiry, see-after-import, see-baby, assessment/prepare]
   Prepare for a meeting: [initial-conference/prepare, first-review-conference/prepare, review-conference/prepare]
   Visit: [private-fostering-visit-in-the-first-year, looked-after-visit-in-a-lasting-placement, return-home-interview]
-  Complete an assessment: [assessment, initial-assessment, core-assessment, pre-birth-assessment, young-carers-assessment,
+  Complete an assessment: [assessment, awaited-assessment, initial-assessment, core-assessment, pre-birth-assessment, young-carers-assessment,
                            section-47-enquiry, enquiries-in-protection, leaving-care-assessment, assess-parent,
                            temporary-approval]
   Review meeting: [first-review-conference, review-conference, looked-after-first-review, looked-after-second-review,
                    looked-after-later-review, early-care-review, need-plan-review, early-help-review]
-  Meeting: [rapid-review-convened, teleconference-held, child-death-response]
+  Meeting: [rapid-review-convened, teleconference-held, child-death-response, mediated, channel-panel-held, marac-held]
   Manager's review: [manager-review, review-judgement, review-delay, review-failed-visits, assessment-overrun]
   Decision: [criteria-met, recommendation-made, confirm-placement, approve-leaving]
   Agree the next steps: [immediate-action-determined, improvements-considered, involve-council, family-until-safe]

@@ -6,6 +6,8 @@ import {details, element, paragraph} from '../elements.js';
 import {STEP_DONE} from './progress.js';
 import {capitalised} from './step-fields.js';
 
+const STEP_BOOKED = 'step-booked';
+
 /** @typedef {import('./types').ChecklistItem} ChecklistItem */
 /** @typedef {import('./types').RecordView} RecordView */
 /** @typedef {(item: ChecklistItem) => void} OpenItem */
@@ -25,6 +27,14 @@ const FOLDED = [['Advice', ['advice']], ['Later steps', ['later']], ['Steps that
 /** @param {ChecklistItem} item */
 export const isOpen = item => item.state === 'due' || item.state === 'overdue';
 
+/**
+ * Whether the item waits for another agency, and has a date that its keeper should watch.
+ * @param {RecordView} view
+ * @param {ChecklistItem} item
+ */
+const isAwaited = (view, item) => item.state === 'later' && Boolean(item.due)
+  && view.evaluation.result.next_steps.some(step => step.checklist_ids.includes(item.id));
+
 /** @param {{urgency?: string}} item */
 export const isUrgent = item => URGENT.includes(item.urgency ?? '');
 
@@ -41,7 +51,7 @@ export function openItem(view, item, options = {}) {
   const {id, act, name, subject, fields, outcome, done_label: done} = item;
   const steps = view.evaluation.result.next_steps.filter(one => one.act === act);
   const step = steps.find(one => one.checklist_ids.includes(id)) ?? steps[0];
-  view.openStep(String(act), {...subject || act === STEP_DONE ? {title: outcome ? `${outcome}: ${name}` : name, confirmation: `Recorded: ${done}`} : {},
+  view.openStep(String(act), {...subject || act === STEP_DONE || act === STEP_BOOKED ? {title: outcome ? `${outcome}: ${name}` : name, confirmation: `Recorded: ${done}`} : {},
     schema: step?.schema, fixed: fields, task: item, ...options});
 }
 
@@ -97,7 +107,20 @@ export const answersTo = (view, item, open) => [{label: item.act ? 'Correct the 
   ...item.act ? [{label: item.done_label, press: () => open(item)}] : []];
 
 /**
- * Returns the button that records an item, or one for each way in which it can turn out.
+ * Returns the button that books an item, unless it is not a meeting or visit, or a booking is already one of its outcomes.
+ * @param {RecordView} view
+ * @param {ChecklistItem} item
+ */
+export function bookingButtons(view, item) {
+  const form = view.evaluation.result.next_steps.find(step => step.act === STEP_BOOKED)?.schema;
+  if (!form?.properties.step?.oneOf?.some(choice => choice.enum[0] === item.id) || outcomesOf(view, item).some(({act}) => act === STEP_BOOKED))
+    return [];
+  return [itemButton('Book', item.name, () => view.openStep(STEP_BOOKED,
+    {title: `Book: ${item.name}`, confirmation: `Booked: ${item.name}`, schema: form, fixed: {step: item.id}}))];
+}
+
+/**
+ * Returns the button that records an item, or one for each way in which it can turn out, and then any that books it.
  * @param {RecordView} view
  * @param {ChecklistItem} item
  * @param {OpenItem} open
@@ -106,7 +129,7 @@ export function itemButtons(view, item, open) {
   if (item.corrects && canRecord(item))
     return answersTo(view, item, open).map(({label, press}) => itemButton(label, item.name, press));
   const choices = outcomesOf(view, item).map(one => itemButton(String(one.outcome), item.name, () => open(one)));
-  return choices.length === 0 && canRecord(item) ? [itemButton('Record', item.name, () => open(item))] : choices;
+  return [...choices.length === 0 && canRecord(item) ? [itemButton('Record', item.name, () => open(item))] : choices, ...bookingButtons(view, item)];
 }
 
 /** @param {ChecklistItem} item */
@@ -148,11 +171,13 @@ export function checklistOf(view, {items = view.evaluation.checklist, open = ite
   const placeOf = (/** @type {ChecklistItem} */ {id}) => places.get(id) ?? places.size;
   const now = items.filter(isCurrent).sort((a, b) => URGENT.indexOf(b.urgency) - URGENT.indexOf(a.urgency)
     || placeOf(a) - placeOf(b));
+  const awaited = items.filter(item => !isCurrent(item) && isAwaited(view, item));
   return element('section', {class: 'sg-checklist', 'aria-labelledby': 'checklist'},
     element('h2', {class: 'govuk-heading-m', id: 'checklist'}, title),
     ...now.length > 0 ? bySection(view, now, {open, timescaleOf}) : [paragraph('No step on this list is due now.')],
+    ...awaited.length > 0 ? [element('h3', {class: 'govuk-heading-s'}, 'Waiting for children’s social care'), ...bySection(view, awaited, {open})] : [],
     ...FOLDED.map(([name, states]) => {
-      const folded = items.filter(item => states.includes(item.state) && !isCurrent(item));
+      const folded = items.filter(item => states.includes(item.state) && !isCurrent(item) && !awaited.includes(item));
       return folded.length > 0 ? details(`${name} (${folded.length})`, ...bySection(view, folded, {open})) : null;
     }));
 }

@@ -2,7 +2,7 @@
 // Shows each of a record's tasks once: in the summary if that has it, and otherwise in the checklist below.
 import {answerCard} from '../answer.js';
 import {element} from '../elements.js';
-import {checklistOf, isUrgent, itemButtons, stateLine} from './checklist.js';
+import {bookingButtons, checklistOf, isUrgent, itemButtons, stateLine} from './checklist.js';
 import {firstStepButton, openEvent} from './steps.js';
 
 /** @typedef {import('./types').ChecklistItem} ChecklistItem */
@@ -40,7 +40,8 @@ export function summaryAndTasks(view, {makeCard = summary => answerCard(summary,
     // A step already gives its date, unless it says to act today.
     const hasOtherDate = item?.due && (item.due !== step.due || isUrgent(step));
     const date = item ? timescaleOf?.(item) ?? (hasOtherDate ? stateLine(item) : null) : null;
-    const buttons = item && !first ? element('span', {class: 'sg-checklist__links sg-screen'}, ...itemButtons(view, item, open)) : null;
+    const links = item ? first ? bookingButtons(view, item) : itemButtons(view, item, open) : [];
+    const buttons = links.length > 0 ? element('span', {class: 'sg-checklist__links sg-screen'}, ...links) : null;
     // The first button must be on a phone's first screen.
     lines[place]?.append(first ?? '', date ?? '', buttons ?? '');
   }
