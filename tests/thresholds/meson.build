@@ -26,7 +26,7 @@ foreach name : ['advice-items', 'case-duties', 'case-notes', 'case-properties', 
     suite: ['languages', 'thresholds', name in ['case-properties', 'case-summaries'] ? 'extended' : []], timeout: 300)
 endforeach
 
-foreach name : ['outcomes', 'two-reports']
+foreach name : ['late-work', 'other-agencies-stories', 'outcomes', 'two-reports']
   test('thresholds-' + name, python, args: files('test_' + name.underscorify() + '.py'), depends: [libsafeguard, safeguard_cli],
     env: input_env, suite: ['languages', 'thresholds'], timeout: 120)
 endforeach
