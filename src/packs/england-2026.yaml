@@ -41,7 +41,7 @@ sources:
     note: >-
       Sections 1 to 4 and SI 2026/1165 were read in a third party's copy of legislation.gov.uk
       (legalize-dev/legalize-uk). That instrument starts section 2 on 31 January 2027 and section 3 on 1 April 2027.
-      No start date was found for section 1.
+      The Act's notes say that SI 2026/803 started section 1 on 15 July 2026. Its transitional rules were not read.
   crime-and-policing-act:
     title: Crime and Policing Act 2026
     law: true
@@ -69,6 +69,13 @@ definitions:
       a single offer that combines targeted early help with services for children in need. It does not include universal
       or community early help
     cite: {document: summaries-2026, verified: false, because: "this comes from web pages about the guidance, not from the guidance itself"}
+  family-group-decision-making:
+    name: Family group decision-making meeting
+    says: >-
+      a meeting at which the child's family network discusses the child's needs and proposes a response. From 15 July 2026,
+      the council must offer one before it applies for a care or supervision order, unless that is against the child's
+      best interests
+    cite: {document: wellbeing-and-schools-act, section: section 1}
   child-protection-team:
     name: Multi-agency child protection team
     says: >-
@@ -101,11 +108,19 @@ definitions:
       does not apply it. Refer suspected sexual abuse to children's social care at once in any case
     cite: {document: crime-and-policing-act, section: sections 85 to 90 and 255}
 
+governance:
+  report-contents:
+    data-and-sharing:
+      name: Use of data and shared information
+      force: should
+      who: The performance lead
+      ask: >-
+        say how the partnership learns from its data, including what its analysis shows about racism and
+        disproportionality. Show where sharing information led to better practice and outcomes
+      cite:
+        - {document: working-together, verified: false, because: "the point on racism comes from a summary of the guidance, not from the guidance itself"}
+
 thresholds:
-  duties:
-    # Only the name is new: see the definition of family help.
-    - id: early-help
-      name: Early help (part of family help)
   sharing:
     says: >-
       You do not need the family's agreement to share a concern. From 30 September 2026, sharing is a legal duty for the

@@ -29,6 +29,13 @@ definitions:
       a team that helps the council with its section 47 duties. Since 1 April 2027 every area must have at least one,
       with members from social work, education, health and the police
     cite: &section-3 {document: wellbeing-and-schools-act, section: section 3}
+  team-memorandum:
+    name: Memorandum about the child protection team
+    says: >-
+      an agreement on how a relevant agency will help the multi-agency child protection team to operate. The partners can
+      require one from an agency that regulations designate, and both sides must then follow it
+    note: The regulations that designate the agencies are not included in libsafeguard.
+    cite: *section-3
 
 casework:
   notices:
@@ -88,6 +95,15 @@ governance:
       agency: police
       class: core
       cite: *section-3
+  report-contents:
+    how-effective-it-was:
+      name: How well the arrangements worked
+      force: must
+      section: effect
+      ask: >-
+        say how effective the arrangements were, including what did not work. If an agency has a memorandum about the
+        child protection team, say what it and the partners did as a result, and how effective the memorandum was
+      cite: {document: wellbeing-and-schools-act, section: section 3(3)(c)}
   rights:
     - {id: partners-set-up-child-protection-team, body: safeguarding-partners, act: establish, matter: child-protection-team, cite: *section-3}
 

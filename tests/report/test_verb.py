@@ -124,6 +124,11 @@ class VerbTest(unittest.TestCase):
         self.assertEqual([parts[name]['force'] for name in ('reviews', 'money', 'foreword')], ['must', 'should', None])
         self.assertIn('not been checked against the 2026', ' '.join(answer['notices']))
 
+    def test_later_duties_are_asked_for_from_their_own_dates(self):
+        for year, memorandum in ('2025-26', False), ('2026-27', True):
+            done = self.call('office', '--year', year, '--json')
+            self.assertEqual(('disproportionality' in done.stdout, 'memorandum' in done.stdout), (True, memorandum))
+
     def test_an_older_pack_gets_default_sections(self):
         _, parts = self.answer('office', '--packs-version', '2026.12.27')
         self.assertEqual({name for name, part in parts.items() if part['asked_by']},
