@@ -10,3 +10,18 @@ INTENDED = []
 def intended(rule):
     INTENDED.append(rule)
     return rule
+
+
+@intended
+def a_child_at_home_needs_no_place(loss):
+    """A child who is living with a parent no longer needs the council to find them somewhere to stay."""
+    return (loss.what in ('find-carer', 'safe-bed', 'accommodate-unaccompanied-child') and loss.how == 'missing'
+            and any('lives=with-parent' in move.split() for move in loss.case.moves))
+
+
+@intended
+def an_allegation_entered_both_ways_is_one_report(loss):
+    """An allegation that is entered as a fact and as an event has one task of each kind."""
+    said = {word for move in loss.case.moves for word in move.split()}
+    is_shared = any(task.step == loss.what for task in loss.case.view.tasks)
+    return {'allegation-known', 'allegation-against-staff'} <= said and loss.how == 'missing' and is_shared

@@ -35,7 +35,8 @@ class Listing(unittest.TestCase):
 
     def test_a_well_run_case_has_none(self):
         for work in (NEED_PLAN, f'{PROTECTION_PLAN}; review-conference-held; child-protection-plan-ended',
-                     f'{CARE}; ceased-to-be-looked-after', 'referral-received; referral-decided; no-further-action'):
+                     f'{CARE}; tick; ceased-to-be-looked-after',
+                     'referral-received; referral-decided; no-further-action'):
             case = play(f'{COUNCIL} neglect', work, 'case-closed')
             self.assertEqual((case.view.status, case.ended), ('closed', []), work)
 

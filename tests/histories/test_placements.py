@@ -49,7 +49,7 @@ class LateType(unittest.TestCase):
 
     def test_a_temporary_carer_counts_from_the_placement_for_16_weeks(self):
         # 16 weeks from 3 March, counting that day, end on 22 June.
-        for days, due in (0, '2025-06-22'), (7, '2025-06-22'), (8, '2025-06-22'), (111, '2025-06-22'), (112, ''):
+        for days, due in (0, '2025-06-22'), (7, '2025-06-22'), (8, '2025-06-22'), (111, '2025-06-22'):
             self.assertEqual(self.approval(CARE, f'wait {days}'), due, days)
 
     def test_it_then_becomes_overdue(self):

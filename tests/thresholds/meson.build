@@ -20,7 +20,7 @@ endforeach
 
 foreach name : ['advice-items', 'case-duties', 'case-notes', 'case-properties', 'case-summaries', 'casework', 'casework-overlays',
   'chronology', 'concern-caseload', 'done-labels', 'fair-reading', 'hazards', 'honest-answers', 'indicator-trial', 'indicators',
-  'journey-agreement', 'judgements', 'level-alone', 'long-cases', 'ordinary-cases', 'setbacks', 'sign-advice', 'sign-pairs',
+  'journey-agreement', 'judgements', 'lasting-duties', 'level-alone', 'long-cases', 'ordinary-cases', 'setbacks', 'sign-advice', 'sign-pairs',
   'whole-case']
   test('thresholds-' + name, python, args: files('test_' + name.underscorify() + '.py'), depends: libsafeguard, env: subject_env,
     suite: ['languages', 'thresholds', name in ['case-properties', 'case-summaries'] ? 'extended' : []], timeout: 300)

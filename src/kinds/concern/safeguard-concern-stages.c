@@ -21,6 +21,47 @@ list_open_periods (SafeguardResult *result)
   return periods;
 }
 
+static const SafeguardNode *
+get_start_rule (const SafeguardCasework *casework, const SafeguardCasePeriod *period)
+{
+  return safeguard_node_get (safeguard_node_get (casework->rules->defaults, "stage-starts"),
+                             period->rule->rule.id);
+}
+
+/* The entry that says when @period really began, if its stage has such an event; or NULL. */
+static const SafeguardCaseEntry *
+find_own_start (const SafeguardCasework *casework, const SafeguardCasePeriod *period)
+{
+  const SafeguardNode *rule = get_start_rule (casework, period);
+  const SafeguardCasePeriod *earlier = period->previous;
+
+  if (rule == NULL)
+    return NULL;
+  while (earlier != NULL && earlier->rule != period->rule)
+    earlier = earlier->previous;
+  for (guint i = casework->entries->len; i-- > 0;)
+    {
+      const SafeguardCaseEntry *entry = casework->entries->pdata[i];
+      const char *type = entry->rule != NULL ? entry->rule->rule.id : entry->type;
+
+      if (g_strcmp0 (type, safeguard_node_say (rule, "ended")) == 0
+          || (earlier != NULL && earlier->closed_by != NULL
+              && entry->at.day < earlier->closed_by->at.day))
+        break;
+      if (g_strcmp0 (type, safeguard_node_say (rule, "began")) == 0)
+        return entry;
+    }
+  return NULL;
+}
+
+static SafeguardDayNumber
+find_first_day (const SafeguardCasework *casework, const SafeguardCasePeriod *period)
+{
+  const SafeguardCaseEntry *start = find_own_start (casework, period);
+
+  return (start != NULL ? start : period->entry)->at.day;
+}
+
 /* The latest choice that describes the stage, such as a plan's category of abuse. */
 typedef struct
 {
@@ -81,7 +122,8 @@ safeguard_concern_make_stages (SafeguardResult *result)
       g_autofree char *name = make_name (result, period, find_detail (result, period));
 
       safeguard_listing_put_text (table, name);
-      safeguard_listing_put_day (table, period->entry->at.day);
+      safeguard_listing_put_day (
+          table, find_first_day (safeguard_concern_peek_file (result)->casework, period));
       safeguard_listing_put_text (table, period->rule->rule.id);
     }
   return table;
@@ -104,7 +146,8 @@ safeguard_concern_write_stages (SafeguardResult *result, SafeguardJson *json)
       safeguard_json_add_text (json, "name", name);
       if (detail.value != NULL)
         safeguard_json_add_text (json, detail.value->key, detail.value->text);
-      safeguard_json_add_day (json, "began", period->entry->at.day);
+      safeguard_json_add_day (
+          json, "began", find_first_day (safeguard_concern_peek_file (result)->casework, period));
       safeguard_json_end_object (json);
     }
   safeguard_json_end_array (json);
@@ -215,14 +258,26 @@ fill_row (const SafeguardPlan *plan, const char *key, const char *stage, Safegua
                                    (const char *const[]){"{day}", date, "{stage}", stage, NULL});
 }
 
+static const char *
+choose_wording (const SafeguardCasework *casework, const SafeguardCasePeriod *period)
+{
+  if (find_own_start (casework, period) != NULL)
+    return "says";
+  /* An import may not say when the stage began. */
+  if (period->entry->imported_on != 0)
+    return "says-undated";
+
+  return get_start_rule (casework, period) != NULL ? "says-known" : "says";
+}
+
 static void
 append_stage (const SafeguardPlan *plan, const SafeguardCasePeriod *period, GString *text)
 {
   const char *name = safeguard_casework_rule_get_text (period->rule, "name");
-  /* An import may not say when the stage began. */
-  const char *key = period->entry->imported_on != 0 ? "says-undated" : "says";
+  const SafeguardCasework *casework = safeguard_concern_peek_file (plan->result)->casework;
   g_autofree char *sentence
-      = fill_row (plan, key, name != NULL ? name : period->rule->rule.id, period->entry->at.day);
+      = fill_row (plan, choose_wording (casework, period),
+                  name != NULL ? name : period->rule->rule.id, find_first_day (casework, period));
 
   g_string_append_printf (text, "%s%s", text->len > 0 ? " " : "", sentence);
 }

@@ -123,8 +123,9 @@ def list_walks():
 
 def list_routes():
     """A new step must be on one of the routes for the table of endings, so it is reached here too."""
-    area, day = routes.TODAY
-    for kind, all_routes in ('concern', routes.CONCERNS), ('incident', routes.INCIDENTS), ('dispute', routes.DISPUTES):
+    for kind, (area, day), all_routes in (
+            ('concern', routes.TODAY, routes.CONCERNS), ('concern', routes.AUTUMN, routes.AUTUMN_CONCERNS),
+            ('incident', routes.TODAY, routes.INCIDENTS), ('dispute', routes.TODAY, routes.DISPUTES)):
         for entries, instead in all_routes:
             history = History(Setting(area), kind, date.fromisoformat(day))
             for events in endings.Setting(kind, area, day).follow(entries, instead):

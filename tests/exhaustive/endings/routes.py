@@ -71,3 +71,6 @@ CONCERNS = [(entries, None) for entries in (
     f'{COUNCIL} child-protection-plan',
     f'{COUNCIL}; became-looked-after placement-type=foster-care',
 )]
+# The duty to offer a family group decision-making meeting began on 15 July 2026.
+AUTUMN = ('durham', '2026-09-07')
+AUTUMN_CONCERNS = [(f'{COUNCIL}; child-in-need-plan-began; legal-status-changed legal-status=pre-proceedings', None)]

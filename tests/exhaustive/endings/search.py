@@ -168,3 +168,5 @@ def list_settings(kind):
             continue
         for name in list_choices(setting.area.create(kind).describe('opened')['properties']['process']):
             yield Setting(kind, area, day, name), [(f'opened process={name}', {})]
+    if kind == 'concern':
+        yield Setting(kind, *routes.AUTUMN), routes.AUTUMN_CONCERNS

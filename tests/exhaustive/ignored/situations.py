@@ -46,6 +46,7 @@ ROUTES = {
         f'{CARE} placement-type=parent-before-assessment', f'{NEED}; visit-attempted; visit-attempted',
         f'{COUNCIL}; referral-received; facts neglect; referral-decided',
         f'{COUNCIL}; became-looked-after placement-type=parent-before-assessment; care-order-made',
+        f'{NEED}; legal-status-changed legal-status=pre-proceedings',
         f'{routes.SCHOOL_PLAN}; facts excluded-from-school', f'{SCHOOL}; first-day-absent',
         f'*{SCHOOL} neglect; {ACTIONS}'],
     'incident': [
