@@ -9,12 +9,12 @@
 typedef struct
 {
   guint id;                              /* of its count for the year */
-  gint64 quarters[SAFEGUARD_N_QUARTERS]; /* none is negative */
+  gint64 quarters[SAFEGUARD_N_QUARTERS]; /* negative if the figure is missing */
 } SafeguardQuarterlyCount;
 
-/* Adds a sum wherever one of @rows is the total of four or more others, for the year and in every
- * quarter. @rows are in the order of their table. The work is limited, so in a large table a sum
- * with many distant parts is not found. */
+/* Adds a sum wherever one of @counts is the total of four or more others, for the year and in every
+ * quarter that they all have, which must be at least two. @counts are in the order of their table.
+ * The work is limited, so in a large table a sum with many distant parts is not found. */
 void safeguard_disclosure_add_long_sums (SafeguardDisclosure *self,
-                                         const SafeguardQuarterlyCount *rows,
-                                         guint n_rows);
+                                         const SafeguardQuarterlyCount *counts,
+                                         guint n_counts);

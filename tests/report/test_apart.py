@@ -81,6 +81,29 @@ class ApartTest(unittest.TestCase):
         rows['Referrals'][1] -= 7
         self.assertLessEqual(revealing, self.publish(rows))
 
+    def make_snapshots(self, rows, gaps):
+        """Counts at each quarter's end have a year's figure even with a gap. `gaps` gives the empty quarters."""
+        rows['Probation'][3], rows['Referrals'][3] = 1, rows['Referrals'][3] + 1
+        return {f'{label} at quarter end': ['' if q in gaps.get(label, ()) else n for q, n in enumerate(quarters)]
+                for label, quarters in rows.items()}
+
+    def test_a_missing_quarter_hides_no_sum(self):
+        for total, first, second in ((), (0,), ()), ((1,), (), ()), ((), (0,), (2,)), ((), (0, 1), ()):
+            with self.subTest(gaps=(total, first, second)):
+                rows, revealing = self.make_long_sum(5, 3, range(10_000, 900_000))
+                parts = sorted(revealing - {'Referrals'})
+                shown = self.publish(self.make_snapshots(rows, {'Referrals': total, parts[0]: first, parts[1]: second}))
+                self.assertEqual(len({f'{label} at quarter end' for label in revealing} - shown), 1)
+
+    def test_a_large_scorecard_with_gaps_still_publishes(self):
+        rows, revealing = self.make_long_sum(6, 1, range(20, 400))
+        chance = random.Random(1)
+        rows.update({f'Other {n}': [chance.randrange(20, 20_000) for _ in range(4)] for n in range(300)})
+        gaps = {label: [chance.randrange(3)] for label in list(rows)[2::40]}
+        shown = self.publish(self.make_snapshots(rows, gaps))
+        self.assertFalse({f'{label} at quarter end' for label in revealing} <= shown)
+        self.assertGreater(len(shown), 280)
+
     def test_a_large_scorecard_still_publishes(self):
         rows, revealing = self.make_long_sum(6, 1, range(20, 400))
         chance = random.Random(1)

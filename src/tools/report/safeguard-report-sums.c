@@ -454,11 +454,11 @@ add_long_sums (Sums *self, const GPtrArray *activity)
     {
       const Count *count = activity->pdata[i];
       SafeguardQuarterlyCount row = {.id = count->id};
-      guint q = 0;
 
-      for (; q < SAFEGUARD_N_QUARTERS && count->quarters[q] >= 0; q++)
-        row.quarters[q] = (gint64)MIN (count->quarters[q], MAX_VALUE);
-      if (q == SAFEGUARD_N_QUARTERS && count->is_known)
+      for (guint q = 0; q < SAFEGUARD_N_QUARTERS; q++)
+        row.quarters[q]
+            = count->quarters[q] >= 0 ? (gint64)MIN (count->quarters[q], MAX_VALUE) : -1;
+      if (count->is_known)
         g_array_append_val (rows, row);
     }
   safeguard_disclosure_add_long_sums (self->disclosure, (const SafeguardQuarterlyCount *)rows->data,
