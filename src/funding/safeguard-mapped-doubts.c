@@ -24,6 +24,7 @@ typedef enum
   DOUBT_UNIT,
   DOUBT_CODE,
   DOUBT_PAYER,
+  DOUBT_WORD,
   N_DOUBTS,
 } Doubt;
 
@@ -55,8 +56,12 @@ static const struct
     [DOUBT_PAYER]
     = {"payer", "the rule that names this row's payer matches only inside a longer word",
        "that payer is right", FALSE,
-       "To accept the longer word every month, add it to the rule's 'contains'. If "
+       "To accept the longer word every month, add it to the rule. If "
        "the payer is wrong, put a rule for the longer word above that rule."},
+    [DOUBT_WORD] = {"word", "the rule for this row matches only part of a longer word",
+                    "that rule is meant to match part of a word", FALSE,
+                    "That answers for every extract. If it is not, put a rule for the longer word "
+                    "above that rule."},
 };
 
 static gboolean
@@ -67,10 +72,31 @@ has_doubt (const SafeguardMappedRow *row, Doubt doubt)
 
 /* --- answers */
 
+/* One answer covers a stem in every extract. A rule may name a person, so the answer has only a
+ * code for it. (transfer full) */
+static char *
+name_stem (const char *stem)
+{
+  g_autofree char *digest = g_compute_checksum_for_string (G_CHECKSUM_SHA256, stem, -1);
+
+  return g_strdup_printf ("%s/%.8s", doubts[DOUBT_WORD].name, digest);
+}
+
+gboolean
+safeguard_mapped_accepts_stem (const SafeguardFundMapping *mapping, const char *stem)
+{
+  g_autofree char *name = mapping->accepted != NULL ? name_stem (stem) : NULL;
+
+  return name != NULL && g_strv_contains (mapping->accepted, name);
+}
+
 /* (transfer full) */
 static char *
 name_row (Doubt doubt, const SafeguardMappedRow *row)
 {
+  if (doubt == DOUBT_WORD)
+    return name_stem (row->stem);
+
   g_autofree char *day = safeguard_day_number_to_iso (row->day);
 
   return g_strdup_printf ("%s/%s/%" G_GINT64_FORMAT ".%02d", doubts[doubt].name, day,
@@ -130,7 +156,7 @@ apply_answers (SafeguardMappedRow *row, const SafeguardFundMapping *mapping)
         continue;
       if (doubts[doubt].can_leave_out && lists_row (mapping->left_out, doubt, row))
         {
-          row->rule = row->loose = NULL;
+          row->rule = NULL;
           row->refund = row->reversal = FALSE;
           row->doubts = 0;
         }
@@ -226,6 +252,12 @@ safeguard_mapped_extract_mark_doubts (SafeguardMappedExtract *self)
         continue;
       if (safeguard_mapped_extract_find_padded_rule (self, row) > 0)
         row->doubts = 1u << DOUBT_CODE;
+      /* A wrong payer clears a partner's debt, so each of those rows has its own answer. */
+      if (row->stem != NULL)
+        row->doubts
+            |= 1u << (row->rule != NULL && safeguard_node_get (row->rule->then, "from") != NULL
+                          ? DOUBT_PAYER
+                          : DOUBT_WORD);
 
       int amount = row->rule != NULL ? find_amount_column (columns, row) : -1;
 
@@ -242,13 +274,8 @@ safeguard_mapped_extract_mark_doubts (SafeguardMappedExtract *self)
           [DOUBT_POINT] = !trusts_points && read_point (columns, row, amount) == POINT_UNCLEAR,
           [DOUBT_UNIT]
           = safeguard_money_unit_of_cell (units[amount], style) != SAFEGUARD_UNIT_POUNDS,
-          [DOUBT_PAYER]
-          = row->loose != NULL && safeguard_node_get (row->rule->then, "from") != NULL,
       };
 
-      /* The question takes the place of the warning. */
-      if (found[DOUBT_PAYER])
-        row->loose = NULL;
       for (Doubt doubt = 0; doubt < N_DOUBTS; doubt++)
         row->doubts |= (found[doubt] ? 1u : 0) << doubt;
       apply_answers (row, mapping);
@@ -294,15 +321,18 @@ opens_fund (const SafeguardMappedRow *row, SafeguardFund *fund)
 static void
 append_line (GString *text, const char *key, const char **names, Doubt doubt, const GPtrArray *rows)
 {
+  g_autoptr (GHashTable) named = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+
   g_string_append_printf (text, "'%s: [", key);
   for (; names != NULL && *names != NULL; names++)
     g_string_append_printf (text, "%s, ", *names);
-  for (guint i = 0; i < (doubt == DOUBT_UNIT ? 1 : MIN (rows->len, MAX_ROWS_NAMED)); i++)
+  for (guint i = 0;
+       i < (doubt == DOUBT_UNIT ? 1 : rows->len) && g_hash_table_size (named) < MAX_ROWS_NAMED; i++)
     {
-      g_autofree char *name
-          = doubt == DOUBT_UNIT ? name_dates (rows) : name_row (doubt, rows->pdata[i]);
+      char *name = doubt == DOUBT_UNIT ? name_dates (rows) : name_row (doubt, rows->pdata[i]);
 
-      g_string_append_printf (text, "%s%s", i > 0 ? ", " : "", name);
+      if (g_hash_table_add (named, name))
+        g_string_append_printf (text, "%s%s", i > 0 ? ", " : "", name);
     }
   g_string_append (text, "]'");
 }

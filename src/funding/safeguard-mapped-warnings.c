@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Warnings about rows of an extract that were accepted. They give lines and rule numbers, because
- * both a row and a rule may name people. */
+/* Warnings about rows of an extract that were accepted. They give only lines, because a row may
+ * name people. */
 #include "safeguard-mapped-private.h"
 
 #include "safeguard-outlook-private.h"
@@ -21,18 +21,15 @@ safeguard_mapped_describe_lines (const GPtrArray *rows)
   return g_string_free (text, FALSE);
 }
 
-/* @rule counts from 1. It is 0 if the message names no rule. */
 static void
-report (const char *code, const GPtrArray *rows, guint rule, GPtrArray *findings)
+report (const char *code, const GPtrArray *rows, GPtrArray *findings)
 {
   if (rows->len == 0)
     return;
 
   g_autofree char *text = safeguard_mapped_describe_lines (rows);
-  g_autofree char *number = g_strdup_printf ("%u", rule);
 
-  g_ptr_array_add (findings, safeguard_finding_new (code, NULL, NULL, "lines", text, "rule", number,
-                                                    (char *)NULL));
+  g_ptr_array_add (findings, safeguard_finding_new (code, NULL, NULL, "lines", text, (char *)NULL));
 }
 
 static void
@@ -91,20 +88,15 @@ safeguard_mapped_extract_add_warnings (const SafeguardMappedExtract *self,
                                        SafeguardFund *fund,
                                        GPtrArray *findings)
 {
-  GPtrArray *rules = self->columns.mapping->rules;
-  g_autoptr (GPtrArray) loose = g_ptr_array_new_with_free_func ((GDestroyNotify)g_ptr_array_unref);
   g_autoptr (GPtrArray) reversals = g_ptr_array_new (), removed = g_ptr_array_new ();
   g_autoptr (GPtrArray) left_out = g_ptr_array_new (), still_counted = g_ptr_array_new ();
   g_autoptr (GPtrArray) total = g_ptr_array_new ();
   gboolean has_money_in = FALSE;
 
-  while (loose->len < rules->len)
-    g_ptr_array_add (loose, g_ptr_array_new ());
   SAFEGUARD_ARRAY_FOREACH (SafeguardMappedRow, row, self->rows)
     {
       gboolean is_known = imported != NULL && safeguard_imported_has (imported, row);
       gboolean was_removed = is_known && safeguard_imported_was_removed (imported, row, fund);
-      guint position;
 
       if (row->is_hidden_out)
         {
@@ -120,18 +112,14 @@ safeguard_mapped_extract_add_warnings (const SafeguardMappedExtract *self,
         g_ptr_array_add (removed, row);
       if (is_known || row->issue != NULL)
         continue;
-      if (row->loose != NULL && g_ptr_array_find (rules, row->loose, &position))
-        g_ptr_array_add (loose->pdata[position], row);
       if (row->reversal && row->written > 0 && row->rule->money != SAFEGUARD_MONEY_OUT)
         g_ptr_array_add (reversals, row);
     }
   report_workbook (self, findings);
   report_hidden ("import-hidden-rows-left-out", left_out, findings);
   report_hidden ("import-hidden-rows-still-count", still_counted, findings);
-  for (guint i = 0; i < rules->len; i++)
-    report ("import-matches-inside-word", loose->pdata[i], i + 1, findings);
   if (!has_money_in && self->columns.mapping->amount >= 0 && self->columns.direction < 0)
-    report ("import-has-no-money-in", reversals, 0, findings);
-  report ("import-total-left-out", total, 0, findings);
-  report ("import-row-retracted", removed, 0, findings);
+    report ("import-has-no-money-in", reversals, findings);
+  report ("import-total-left-out", total, findings);
+  report ("import-row-retracted", removed, findings);
 }

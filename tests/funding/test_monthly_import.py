@@ -118,11 +118,9 @@ class Python(unittest.TestCase):
         done = self.take(june, PAY)
         self.assertEqual((len(done.added), len(done.warnings)), (1, 1))
 
-    def test_a_heading_inside_a_longer_word_only_warns(self):
+    def test_a_heading_inside_a_longer_word_stops_the_import(self):
         rules = [{'when': {'description': {'contains': 'train'}}, 'then': {'type': 'spent', 'heading': 'training'}}]
-        done = self.take(('2026-06-01', 5, 'Trainers', 80), rules=rules)
-        self.assertEqual((len(done.added), len(done.warnings)), (1, 1))
-        self.assertNotIn('Trainers', done.warnings[0])
+        self.assertEqual(self.find_rejected_lines(('2026-06-01', 5, 'Trainers', 80), rules=rules), [2])
 
     def test_leading_zeros_matter_only_if_they_separate_rules(self):
         rules = [{'when': {'code': code}, 'then': {'type': 'spent', 'heading': heading}}
@@ -212,11 +210,10 @@ class Command(unittest.TestCase):
         record = AREA.create('fund')
         record.retract(*record.import_extract(MAPPING, export(PAY)).added, 'Not ours')
         self.file.write_text(record.to_json())
-        for rows, codes in (((PAY, CANCELLED), ['import-has-no-money-in', 'import-row-retracted']),
-                            ([('2026-06-01', 6, 'Classroom', 80)], ['import-matches-inside-word'])):
-            answer = subprocess.check_output([os.environ['SAFEGUARD'], *self.IMPORT.split(), '--json', '-'],
-                                             cwd=self.folder, input=export(*rows))
-            self.assertEqual([warning['code'] for warning in json.loads(answer)['warnings']], codes)
+        answer = subprocess.check_output([os.environ['SAFEGUARD'], *self.IMPORT.split(), '--json', '-'],
+                                         cwd=self.folder, input=export(PAY, CANCELLED))
+        self.assertEqual([warning['code'] for warning in json.loads(answer)['warnings']],
+                         ['import-has-no-money-in', 'import-row-retracted'])
 
     def test_it_shares_a_lock_with_add(self):
         add = 'add fund.json spent heading=training pence=100 at=2026-05-01'
