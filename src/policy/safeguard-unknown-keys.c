@@ -31,6 +31,39 @@ is_remark (const SafeguardLayers *layers, const char *key)
   return is_found;
 }
 
+/* Whether a rule under @node has @id. A rule is a map, under its id or in a list. */
+static gboolean
+has_rule (const SafeguardNode *node, const char *id)
+{
+  SAFEGUARD_NODE_FOREACH (member, node)
+    {
+      const SafeguardNode *own
+          = member->kind == SAFEGUARD_NODE_MAP ? safeguard_node_get (member, "id") : NULL;
+      const char *name = own != NULL ? own->text : member->key;
+
+      if (member->kind == SAFEGUARD_NODE_MAP && g_strcmp0 (name, id) == 0)
+        return TRUE;
+      if (member->kind != SAFEGUARD_NODE_SCALAR && has_rule (member, id))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* Such a key has lost its indentation, as `agency-returns: 3 working days` has. */
+static gboolean
+is_known_id (const SafeguardLayers *layers, const char *key)
+{
+  for (guint i = 0; i < safeguard_layers_get_n_packs (layers); i++)
+    SAFEGUARD_NODE_FOREACH (section,
+                            safeguard_pack_get_root (safeguard_layers_get_pack (layers, i)))
+      if (section->kind != SAFEGUARD_NODE_SCALAR && !g_strv_contains (descriptions, section->key)
+          && !g_str_has_prefix (section->key, "x-") && has_rule (section, key))
+        return TRUE;
+
+  return FALSE;
+}
+
 static gboolean
 may_hold_rule (const SafeguardLayers *layers, SafeguardIssue *issue)
 {
@@ -40,7 +73,7 @@ may_hold_rule (const SafeguardLayers *layers, SafeguardIssue *issue)
   if (path == NULL)
     return TRUE;
   if (is_remark (layers, path))
-    return nearest != NULL && g_strv_contains (settings, nearest);
+    return (nearest != NULL && g_strv_contains (settings, nearest)) || is_known_id (layers, path);
 
   g_auto (GStrv) keys = g_strsplit_set (path, ".[", -1);
 

@@ -118,6 +118,19 @@ class OverlaysTest(unittest.TestCase):
             record.add('child-seen')
             self.assertEqual((read_head(record), record.to_json().count(MEMBER)), ((1, value), 1))
 
+    def test_a_rule_that_lost_its_indentation_is_not_a_remark(self):
+        def start(key):
+            pack = self.pack.with_name('stray.yaml')
+            pack.write_text(json.dumps({**OVERLAY, key: '3 working days'}))
+            return start_plan(safeguard.Area.open('rutland', now=NOW, packs=pack)).evaluate()
+
+        for key in 'author', 'owner', 'version', 'contact', 'approved-by', 'comment', 'updated':
+            self.assertTrue(start(key).checklist, key)
+        for key in 'agency-returns', 'need-plan-visit':
+            with self.assertRaises(safeguard.Error, msg=key) as raised:
+                start(key)
+            self.assertEqual(raised.exception.code, 'unknown-key')
+
     def test_the_member_is_reserved(self):
         with self.assertRaises(safeguard.Error) as raised:
             start_plan(self.ours).set_extra(MEMBER, [])
