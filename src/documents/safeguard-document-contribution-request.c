@@ -143,24 +143,55 @@ find_act (const Request *request, SafeguardFundType type, gint year)
   return safeguard_plans_find (request->statement->book->plans, type, request->contributor, year);
 }
 
+/* What the partner is expected to give for @year, if it has neither promised nor paid that.
+ * Otherwise 0. */
+static gint64
+find_unpledged (SafeguardFundRuling *statement, int contributor, gint year)
+{
+  if (contributor < 0 || safeguard_book_has_promise (statement->book, contributor, year))
+    return 0;
+
+  g_autofree SafeguardContribution *all = safeguard_contributions_new (statement->book, year);
+  g_autofree gint64 *shares = safeguard_fund_ruling_dup_agreed_shares (statement, year);
+  const SafeguardContribution *own = &all[contributor];
+  gboolean is_stated = own->undertaken > 0 || own->notice != NULL;
+  gint64 pence = is_stated ? own->amount : shares != NULL ? shares[contributor] : 0;
+
+  return pence > own->paid ? pence : 0;
+}
+
+/* A partner that has paid for this year is not asked again, until there is more to ask for. */
+static gboolean
+is_offered (SafeguardResult *result, const char *to)
+{
+  SafeguardFundRuling *statement = safeguard_result_get_fund (result);
+  int contributor = safeguard_funding_find_contributor (statement->book->funding, to, NULL);
+  g_autoptr (GPtrArray) promises = list_unpaid (statement, contributor);
+
+  if (contributor < 0 || promises->len > 0)
+    return TRUE;
+
+  g_autofree SafeguardContribution *all
+      = safeguard_contributions_new (statement->book, statement->year);
+
+  return all[contributor].paid <= 0 || find_unpledged (statement, contributor, statement->year) > 0
+         || find_unpledged (statement, contributor, statement->year + 1) > 0;
+}
+
 /* A share, an undertaking or a notice is not a debt, so the letter only mentions it to its writer.
  * Returns FALSE if @year has none. */
 static gboolean
 add_unpledged (SafeguardComposer *self, const Request *request, gint year)
 {
-  const SafeguardBook *book = request->statement->book;
+  gint64 pence = find_unpledged (request->statement, request->contributor, year);
 
-  if (request->contributor < 0 || safeguard_book_has_promise (book, request->contributor, year))
+  if (pence == 0)
     return FALSE;
 
-  g_autofree SafeguardContribution *all = safeguard_contributions_new (book, year);
-  g_autofree gint64 *shares = safeguard_fund_ruling_dup_agreed_shares (request->statement, year);
+  g_autofree SafeguardContribution *all
+      = safeguard_contributions_new (request->statement->book, year);
   const SafeguardContribution *own = &all[request->contributor];
-  gboolean is_stated = own->undertaken > 0 || own->notice != NULL;
-  gint64 pence = is_stated ? own->amount : shares != NULL ? shares[request->contributor] : 0;
 
-  if (pence <= own->paid)
-    return FALSE;
   safeguard_paper_add_paragraph (
       self->paper, safeguard_composer_fill (self, "not-promised", "year", format_year (self, year),
                                             "amount", safeguard_composer_pounds (self, pence)));
@@ -299,5 +330,6 @@ const SafeguardDocumentType safeguard_document_type_contribution_request = {
     .name = "contribution-request",
     .kind = "fund",
     .list_addressees = list_addressees,
+    .is_offered = is_offered,
     .compose = compose,
 };

@@ -91,6 +91,8 @@ typedef struct
   gboolean is_about_case;
   /* Lists who it can be addressed to. NULL unless it is addressed to one party. */
   void (*list_addressees) (SafeguardResult *result, SafeguardAddressees *out);
+  /* Whether to list the letter to @to, which can be made either way. NULL lists them all. */
+  gboolean (*is_offered) (SafeguardResult *result, const char *to);
   /* Fills in the paper. It must work for any record of its kind, even one with no events. */
   void (*compose) (SafeguardComposer *composer);
   const SafeguardNode *layout; /* if it is from `record-documents`; otherwise NULL */

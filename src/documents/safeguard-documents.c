@@ -293,7 +293,8 @@ list_documents (SafeguardResult *result)
       if (!is_addressed (type))
         g_ptr_array_add (infos, describe (type, result, &addressees, NULL));
       for (guint j = 0; j < addressees.ids->len; j++)
-        g_ptr_array_add (infos, describe (type, result, &addressees, addressees.ids->pdata[j]));
+        if (type->is_offered == NULL || type->is_offered (result, addressees.ids->pdata[j]))
+          g_ptr_array_add (infos, describe (type, result, &addressees, addressees.ids->pdata[j]));
     }
 
   return safeguard_list_new_take (SAFEGUARD_TYPE_DOCUMENT_INFO, infos);
@@ -304,7 +305,8 @@ list_documents (SafeguardResult *result)
  * @self: a result
  *
  * Lists the documents that [method@AreaRecord.document] can make from the record, at the time of
- * the result. A letter is listed once for each agency that it can be addressed to.
+ * the result. A letter is listed once for each agency that it can be addressed to, except that
+ * a request for a contribution is not listed for a partner that has paid.
  *
  * Returns: (transfer none): a list of [class@DocumentInfo]
  *

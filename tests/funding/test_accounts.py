@@ -549,5 +549,20 @@ class EarlyPayment(Case):
         self.assertRegex(page, r'£1,500 for the year[^<]*£900[^<]*£600 less')
 
 
+class Offers(Case):
+    def is_offered(self):
+        return any(document.to == 'police' for document in self.fund.record.evaluate(NOW).documents)
+
+    def test_a_request_is_offered_only_while_there_is_something_to_ask_for(self):
+        self.police('pledged', '2026-04-01', 100)
+        self.police('received', '2026-05-01', 60)
+        self.assertTrue(self.is_offered())
+        self.police('received', '2026-06-01', 40)
+        self.assertFalse(self.is_offered())
+        self.assertTrue(self.fund.record.document('contribution-request', 'html', to='police'))
+        self.police('pledged', '2026-11-01', 100, year='2027-28')
+        self.assertTrue(self.is_offered())
+
+
 if __name__ == '__main__':
     unittest.main()
