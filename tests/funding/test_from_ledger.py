@@ -42,6 +42,12 @@ class Totals(unittest.TestCase):
             fund = self.check(sorted(EXAMPLES.glob('ledger-0*.csv')), 182_000, 48_590, area)
             self.assertEqual(read_paid(fund), {'local-authority': 120_000, 'health': 62_000})
 
+    def test_the_opening_balance_is_dated_1_april(self):
+        year, fund = copy(ledger('01/04/2026,Balance b/f,500,', COUNCIL))
+        self.assertEqual([event['at'] for event in year.answer['fund_events'] if event['type'] == 'carried-forward'],
+                         ['2026-04-01'])
+        self.assertEqual(fund.evaluate().fund.balance, 120_500_00)
+
     def test_a_refund_reduces_its_spending(self):
         fund = self.check(ledger(COUNCIL, '01/06/2026,Room hire,,900', '01/07/2026,Room hire refund,,-200',
                                  label='Category'), 120_000, 700)
