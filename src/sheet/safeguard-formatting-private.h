@@ -80,6 +80,7 @@ typedef struct
   GArray *merged; /* of SafeguardCellRange */
   GArray *cells;  /* of SafeguardFormattedCells that are coloured or struck out, in reading order */
   gboolean has_struck_cells;
+  gboolean is_partial; /* it is from an .xls file, so it has only the struck-out cells */
 } SafeguardFormatting;
 
 SafeguardFormatting *safeguard_formatting_new (void);

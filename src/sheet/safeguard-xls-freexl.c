@@ -162,6 +162,8 @@ add_sheet (
   *n_bytes += cells->len;
   sheet->name = g_utf8_make_valid (name != NULL ? name : "", -1);
   sheet->cells = g_string_free_to_bytes (g_steal_pointer (&cells));
+  sheet->formatting = safeguard_formatting_new ();
+  sheet->formatting->is_partial = TRUE;
   g_ptr_array_add (sheets, sheet);
 
   return TRUE;
@@ -197,6 +199,8 @@ safeguard_xls_read (GBytes *bytes, GError **error)
     ((SafeguardSheet *)sheets->pdata[i])->display
         = i < displays->len ? safeguard_sheet_display_ref (displays->pdata[i])
                             : safeguard_sheet_display_new ();
+  if (is_read)
+    safeguard_xls_read_struck_cells (book, bytes, sheets);
   if (book != NULL)
     freexl_close (book);
   close (file);

@@ -3,6 +3,7 @@
 
 #include "safeguard-sheet-cells-private.h"
 #include "safeguard-sheet-display-private.h"
+#include "safeguard-workbook-private.h"
 
 /* What FreeXL does not report about the cells of an Excel 97-2003 workbook. */
 
@@ -23,5 +24,7 @@ GHashTable *safeguard_xls_read_types (const void *book,
                                       GBytes *bytes,
                                       GStringChunk *texts,
                                       GPtrArray *displays);
+/* Adds the struck-out cells to the formatting of each SafeguardSheet in @sheets. */
+void safeguard_xls_read_struck_cells (const void *book, GBytes *bytes, GPtrArray *sheets);
 /* Whether an Excel number format shows a month with no day. */
 gboolean safeguard_workbook_format_is_month (const char *code);

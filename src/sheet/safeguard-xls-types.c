@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Finds the types of the cells in an old Excel workbook (.xls).
  *
- * FreeXL gives Booleans, errors, percentages and months as plain numbers or dates. This finds them
- * in the file's BIFF8 records. */
+ * FreeXL gives Booleans, errors, percentages and months as plain numbers or dates, and does not
+ * say which cells are struck out. This finds them in the file's BIFF8 records. */
 #include "safeguard-xls-types-private.h"
 
 #include <freexl.h>
@@ -19,7 +19,11 @@ enum
   NUMBER = 0x203,
   RK = 0x27e,
   MULRK = 0xbd,
-  FORMULA = 6
+  FORMULA = 6,
+  FONT = 0x31,
+  LABEL = 0x204,
+  LABELSST = 0xfd,
+  RSTRING = 0xd6,
 };
 
 /* A little-endian number. Bytes past the end are 0. */
@@ -124,6 +128,51 @@ read_hidden (GBytes *records, gsize at, GPtrArray *displays, SafeguardSheetDispl
     safeguard_sheet_display_hide_row (display, get (records, at, 2) + 1);
 }
 
+/* How many cells with numbers, errors or formulas the record at @at has. */
+static guint
+count_values (GBytes *records, gsize at)
+{
+  guint kind = get (records, at - 4, 2);
+
+  return kind == MULRK ? MAX (get (records, at - 2, 2) / 6, 1) - 1
+                       : kind == NUMBER || kind == RK || kind == BOOLERR || kind == FORMULA;
+}
+
+void
+safeguard_xls_read_struck_cells (const void *book, GBytes *bytes, GPtrArray *sheets)
+{
+  gboolean is_excel_95;
+  g_autoptr (GBytes) records = read_records (book, bytes, &is_excel_95);
+  /* For each font, and then for each style, whether it is struck out. */
+  g_autoptr (GByteArray) fonts = g_byte_array_new (), styles = g_byte_array_new ();
+  guint n_sheets = 0;
+
+  for (gsize at = 4; at < g_bytes_get_size (records); at += 4 + get (records, at - 2, 2))
+    {
+      guint kind = get (records, at - 4, 2), first = get (records, at, 2),
+            second = get (records, at + 2, 2);
+      guint n_cells
+          = kind == LABEL || kind == LABELSST || kind == RSTRING ? 1 : count_values (records, at);
+      /* The fonts' numbers skip 4. */
+      guint font = first - (first > 4 ? 1 : 0);
+
+      n_sheets += kind == BOF && second == 0x10;
+      if (kind == FONT)
+        g_byte_array_append (fonts, &(guint8){(second & 8) != 0}, 1);
+      else if (kind == XF)
+        g_byte_array_append (styles, &(guint8){font < fonts->len && fonts->data[font]}, 1);
+      for (guint i = 0; i < n_cells && n_sheets > 0 && n_sheets <= sheets->len; i++)
+        {
+          SafeguardSheet *sheet = sheets->pdata[n_sheets - 1];
+          guint style = get (records, at + 4 + 6 * i, 2);
+
+          if (style < styles->len && styles->data[style])
+            safeguard_formatting_add (sheet->formatting, first + 1, second + i + 1, 1,
+                                      (SafeguardCellFormat){.is_struck = TRUE});
+        }
+    }
+}
+
 GHashTable *
 safeguard_xls_read_types (const void *book, GBytes *bytes, GStringChunk *texts, GPtrArray *displays)
 {
@@ -141,9 +190,7 @@ safeguard_xls_read_types (const void *book, GBytes *bytes, GStringChunk *texts, 
     {
       guint kind = get (records, at - 4, 2), first = get (records, at, 2),
             second = get (records, at + 2, 2);
-      guint n_cells = kind == MULRK
-                          ? MAX (get (records, at - 2, 2) / 6, 1) - 1
-                          : kind == NUMBER || kind == RK || kind == BOOLERR || kind == FORMULA;
+      guint n_cells = count_values (records, at);
 
       n_sheets += kind == BOF && second == 0x10;
 

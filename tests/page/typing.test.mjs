@@ -6,7 +6,7 @@ import {answered, chooseArea, press, saved, start, type, wordText} from './brows
 import {addReport, savedRecord, sayNewConcern} from './concern.mjs';
 import {RECORDS, openRecords} from './saved-records.mjs';
 import {task} from './task.mjs';
-import {PARAGRAPHS} from '../../bindings/javascript/page/src/records/step-fields.js';
+import {PARAGRAPHS, readField} from '../../bindings/javascript/page/src/records/step-fields.js';
 
 // A name, a reference or a few words.
 const ONE_LINE = ['about', 'action', 'agency', 'agency-name', 'approved-by', 'by', 'case', 'chair', 'child', 'commitment', 'council', 'course',
@@ -25,6 +25,14 @@ const LEDGER = file('ledger.csv', 'Date,Purpose,Paid in,Paid out\n01/05/2025,Gra
 const ofKind = kind => RECORDS.filter(record => record.kind === kind);
 const warns = page => page.evaluate(() => !dispatchEvent(new Event('beforeunload', {cancelable: true})));
 const storedEvents = async page => JSON.parse((await saved(page, page.getByRole('button', {name: 'Save record'}))).text).events;
+
+test('a number is read whole, or not at all', async () => {
+  const read = text => readField('pence', {type: 'integer'}, text, {}, false);
+  for (const slip of ['45O', '4 50', '1 090', '4£5', '4%5', '1.2k', '1,09', '0,450', '4..5', '3-4', '4?'])
+    assert.ok((await read(slip)).error, slip);
+  for (const [text, value] of [['£1,090', 109000], [' £ 4.5 ', 450], ['-£4', -400], ['£-4', -400]])
+    assert.deepEqual(await read(text), {value}, text);
+});
 
 test('every text in every event has a box of the right size', async () => {
   const ask = request => pages.program.ask({'safeguard-request': 1, 'policy': 'leeds', 'now': '2026-12-24T05:40', 'compact': true, ...request});

@@ -479,6 +479,21 @@ class OldWorkbookTest(unittest.TestCase):
                 self.assertEqual(read({'old.xls': content, 'safeguard-year.txt': line}), (spent, False, []))
 
     @unittest.skipUnless(os.environ['READS_XLS'] == 'true', 'this build has no FreeXL')
+    def test_a_struck_out_row_in_xls_is_left_out(self):
+        book = xlwt.Workbook()
+        book.add_sheet('Empty')
+        sheet = book.add_sheet('Training')
+        for r, (row, font) in enumerate([(['Course', 'Date', 'Attended'], 'bold on'),
+                                         (['Neglect', '05/05/2026', 33], 'italic on'),
+                                         (['Exploitation', '06/05/2026', 52], 'struck_out on'),
+                                         (['Safer sleep', '07/05/2026', 10], 'underline on')]):
+            for c, value in enumerate(row):
+                sheet.write(r, c, value, xlwt.easyxf(f'font: {font}'))
+        answer = year({'old.xls': book})
+        self.assertEqual(sorted(row['came'] for row in answer['tables']['training']['rows']), [10, 33])
+        self.assertIn('1 struck-out row', summary(answer))
+
+    @unittest.skipUnless(os.environ['READS_XLS'] == 'true', 'this build has no FreeXL')
     def test_a_hidden_sheet_in_xls_is_left_out(self):
         book = xlwt.Workbook()
         for name, rows in ('Actions', actions(2)), ('Earlier', [HEADINGS, ['B1', TASKS[4], 'Police', PAST, 'Open']]):

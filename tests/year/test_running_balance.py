@@ -54,8 +54,35 @@ class RunningBalance(unittest.TestCase):
         from_nothing = [APRIL[0].replace('58420', '20000'), APRIL[1].replace('46420', '8000'),
                         MAY[0].replace('46420', '8000'), MAY[1].replace('44420', '6000')]
         self.assertEqual(read([HEAD, *from_nothing]), ((0, 20000, 14000), 0))
-        # This one shows that the opening balance is missing.
-        self.assertEqual(read([HEAD, *APRIL, *MAY]), ((0, 20000, 14000), 1))
+
+    def test_it_needs_no_label(self):
+        for first in ([], ['01/04/2026,Balance at 1 April 2026,,,38420.00'], [',Underspend 2025/26,,,38420.00'],
+                      ['31/03/2026,In the bank,,,38420.00'], ['01/04/2026,Balance b/f,,,']):
+            for name, sheets in {
+                'one page': [[HEAD, *first, *APRIL, MAY[1]]],
+                'two pages': [[HEAD, *first, *APRIL, *MAY]],
+                'two files': [[HEAD, *first, *APRIL], [HEAD, *MAY]],
+                'two files with no labels': [[HEAD, MAY[1], '29/05/2026,Fees,5.00,,44425.00',
+                                              '30/05/2026,Fees,-5.00,,44420.00'], [HEAD, *first, *APRIL]],
+                'newest first': [[HEAD, *reversed([*first, *APRIL, MAY[1]])]],
+                'a total': [[HEAD, *first, *APRIL, MAY[1], ',Total,20000.00,14000.00,']],
+                'a gap': [[HEAD, *first, APRIL[0].replace('58420.00', ''), APRIL[1], MAY[1]]],
+            }.items():
+                with self.subTest(name, first=first):
+                    self.assertEqual(read(*sheets), (RIGHT, 0))
+
+    def test_a_column_that_does_not_follow_the_rows_gives_nothing(self):
+        self.assertEqual(read([HEAD, APRIL[0], APRIL[1].replace('46420', '900'), MAY[1]]), ((0, 20000, 14000), 0))
+
+    def test_a_balance_that_may_be_a_budget_gets_a_question(self):
+        files = {'ledger.csv': '\n'.join([HEAD, APRIL[1], MAY[1]])}
+        [question] = year(files)['questions']
+        for line, brought in zip(question['lines'], (0, 58420), strict=True):
+            answer = year({**files, 'safeguard-year.txt': line})
+            self.assertEqual((pounds(answer), answer['questions']), ((brought, 0, 14000), []))
+
+    def test_a_first_balance_that_the_next_contradicts_gets_a_question(self):
+        self.assertEqual(read([HEAD, APRIL[0].replace('58420', '54820'), APRIL[1], MAY[1]]), ((0, 20000, 14000), 1))
 
     def test_a_row_that_gives_the_balance_again_counts_once(self):
         own, rest = '01/04/2026,Opening balance,38420.00,,38420.00', [*APRIL, MAY[1]]

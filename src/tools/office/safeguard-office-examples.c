@@ -30,7 +30,7 @@ matches (const SafeguardOfficeSheet *sheet, const char *text, const char *exampl
     return FALSE;
   if (safeguard_template_read_number (example, &expected))
     return safeguard_office_is_number (text)
-           && safeguard_office_read_numbers (text, &number, 1) == 1
+           && safeguard_office_find_numbers (text, &number, 1) == 1
            && fabs (number - expected) < 1e-6;
   if (*example != '@')
     return strcmp (text, example) == 0;

@@ -2,6 +2,7 @@
 /* Asks about money that a sheet shows in another unit, hides or marks as unpaid. */
 #include "safeguard-office-budget-private.h"
 
+#include "safeguard-office-copies-private.h"
 #include "safeguard-office-doubts-private.h"
 
 #include <string.h>
@@ -176,6 +177,38 @@ find_doubtful_point (const SafeguardOfficeTable *table, const SafeguardOfficeCol
   return may_be_calculated ? first_with_zero : first;
 }
 
+/* "1,09" may be £1.09, or £1,090 with a digit missing. An answer covers only these amounts. */
+static void
+check_commas (SafeguardOffice *self,
+              SafeguardOfficeTable *table,
+              const SafeguardOfficeColumn *column)
+{
+  static const SafeguardOfficeChoice choices[] = {{"decimal", "it is a decimal comma"}, {NULL}};
+  SafeguardOfficeLine first = {self, table};
+  guint64 hash = 0;
+  double pounds;
+
+  SAFEGUARD_ARRAY_FOREACH (SafeguardOfficeRow, row, table->rows)
+    {
+      const char *text = safeguard_office_cell (row, column->index);
+
+      if (!safeguard_office_has_doubtful_comma (table->sheet, text)
+          || !safeguard_office_read_pounds (text, &pounds))
+        continue;
+      first.row = first.row != NULL ? first.row : row;
+      hash += safeguard_hash_text (text);
+    }
+  if (first.row != NULL)
+    safeguard_office_decide (
+        self,
+        &(SafeguardOfficeDoubt){
+            "fund", safeguard_office_place_in (&first, column),
+            safeguard_office_print (self, "commas %s", safeguard_office_name_hash (self, hash)),
+            "This amount has only one or two digits after a comma. If a digit is missing, "
+            "correct the cell. Is it a decimal comma?",
+            choices, .about = "the comma in amounts like it"});
+}
+
 void
 safeguard_office_check_points (SafeguardOffice *self,
                                SafeguardOfficeTable *table,
@@ -185,6 +218,7 @@ safeguard_office_check_points (SafeguardOffice *self,
       = {{"thousands", "it separates thousands"}, {"decimal", "it is a decimal point"}, {NULL}};
   SafeguardOfficeLine line = {self, table, find_doubtful_point (table, column)};
 
+  check_commas (self, table, column);
   if (line.row == NULL || safeguard_office_find_unit (table, column) != SAFEGUARD_UNIT_POUNDS)
     return;
 

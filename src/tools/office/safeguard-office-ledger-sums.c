@@ -78,6 +78,8 @@ describe_row (const SafeguardOfficeLine *line, SafeguardLedgerDescribe describe,
   else if (*label == '\0' && row.lacks_day)
     row.label = SAFEGUARD_LABEL_MISSING;
   describe (line, &row, data);
+  if (line->row->is_inferred)
+    row.label = SAFEGUARD_LABEL_OPENING;
   if (row.in == 0 && row.out == 0)
     row.label = SAFEGUARD_LABEL_ORDINARY;
 
@@ -256,6 +258,41 @@ settle_doubt (const SafeguardOfficeLine *line, const SafeguardMoneyRow *row)
   return row->role;
 }
 
+/* The same for an opening balance that only a "Balance" column implies. */
+static SafeguardMoneyRole
+settle_inferred (const SafeguardOfficeLine *line, const SafeguardMoneyRow *row)
+{
+  if (!row->is_in_doubt && !(row->role == SAFEGUARD_ROW_OPENING && line->row->is_unproved))
+    return row->role;
+
+  SafeguardOffice *self = line->office;
+  gint64 pence = row->in - row->out;
+  const char *subject
+      = safeguard_office_print (self, "starting balance of %" G_GINT64_FORMAT ".%02d",
+                                ABS (pence) / 100, (int)(ABS (pence) % 100));
+  const char *answer = safeguard_office_get_mapped (self, "money", subject);
+
+  if (answer != NULL)
+    return strcmp (answer, "first") == 0 ? SAFEGUARD_ROW_OPENING : SAFEGUARD_ROW_REPEATED;
+
+  g_autoptr (GPtrArray) answers = g_ptr_array_new ();
+  g_autofree char *amount = safeguard_pence_to_text (pence);
+
+  safeguard_office_add_answer (self, answers, "something else, such as a budget, so leave it out",
+                               "money %s = nothing", subject);
+  safeguard_office_add_answer (self, answers, "a balance brought forward from last year",
+                               "money %s = first", subject);
+  safeguard_office_ask_about_money (
+      self, safeguard_office_place (line, NULL),
+      safeguard_office_print (
+          self,
+          "The running balance starts from %s, which no row gives. I left it out. What is it?",
+          amount),
+      answers);
+
+  return SAFEGUARD_ROW_REPEATED;
+}
+
 static void
 apply_roles (SafeguardOffice *office, const Ledger *self)
 {
@@ -282,7 +319,9 @@ apply_roles (SafeguardOffice *office, const Ledger *self)
           row->is_in_doubt = self->has_income || row->may_be_spending;
         }
 
-      SafeguardMoneyRole role = row->is_in_doubt ? settle_doubt (&line, row) : row->role;
+      SafeguardMoneyRole role = from->is_inferred  ? settle_inferred (&line, row)
+                                : row->is_in_doubt ? settle_doubt (&line, row)
+                                                   : row->role;
 
       if (role == SAFEGUARD_ROW_OPENING)
         from->opens_on = row->day == 0    ? SAFEGUARD_SOME_DAY
@@ -291,7 +330,7 @@ apply_roles (SafeguardOffice *office, const Ledger *self)
                                           : row->day;
       if (role == SAFEGUARD_ROW_PAYMENT || role == SAFEGUARD_ROW_OPENING)
         g_array_index (rows, SafeguardOfficeRow, n_kept++) = *from;
-      else
+      else if (!from->is_inferred)
         safeguard_office_remark (office, SAFEGUARD_YEAR_REMARK_READ_AS,
                                  safeguard_office_place (&line, NULL), "%s", remarks[role]);
     }

@@ -26,7 +26,7 @@ read_audit (SafeguardOfficeLine *line, gpointer data)
          safeguard_office_get_agency (line, "lead"), safeguard_office_get_group (line)};
   const char *both
       = safeguard_office_get (line, safeguard_office_has (line, "received") ? "received" : "asked");
-  double numbers[2];
+  double received, asked;
 
   if (audit.theme == NULL && audit.ref == NULL)
     return safeguard_office_lacks (line, "title", "theme");
@@ -50,12 +50,10 @@ read_audit (SafeguardOfficeLine *line, gpointer data)
   audit.asked = safeguard_office_get_count (line, "asked");
   audit.received = safeguard_office_get_count (line, "received");
   audit.good = safeguard_office_get_count (line, "good");
-  /* "14 of 15" */
-  if (safeguard_office_read_numbers (both, numbers, 2) == 2 && numbers[0] >= 0
-      && numbers[0] <= numbers[1] && numbers[1] < 1e6)
+  if (safeguard_office_read_part (both, &received, &asked))
     {
-      audit.received = (int)numbers[0];
-      audit.asked = (int)numbers[1];
+      audit.received = safeguard_office_to_count (received);
+      audit.asked = safeguard_office_to_count (asked);
     }
   g_array_append_val (line->office->records->audits, audit);
 
@@ -65,11 +63,11 @@ read_audit (SafeguardOfficeLine *line, gpointer data)
 static gboolean
 read_dispute (SafeguardOfficeLine *line, gpointer data)
 {
-  SafeguardYearDispute dispute = {
-      safeguard_office_place (line, NULL),       safeguard_office_get_ref (line),
-      safeguard_office_get_agency (line, "by"),  safeguard_office_get_agency (line, "with"),
-      safeguard_office_get_title (line),         safeguard_office_get_text (line, "outcome"),
-      safeguard_office_get_count (line, "step"), safeguard_office_get_day (line, "raised", NULL)};
+  SafeguardYearDispute dispute
+      = {safeguard_office_place (line, NULL),      safeguard_office_get_ref (line),
+         safeguard_office_get_agency (line, "by"), safeguard_office_get_agency (line, "with"),
+         safeguard_office_get_title (line),        safeguard_office_get_text (line, "outcome"),
+         safeguard_office_get_rank (line, "step"), safeguard_office_get_day (line, "raised", NULL)};
   const char **between
       = safeguard_office_name_agencies (line->office, safeguard_office_get (line, "between"));
 

@@ -8,7 +8,7 @@ read_scale (const SafeguardOfficeLine *line, const char *field)
   const char *text = safeguard_office_get (line, field);
   /* "2 > 4" is a score that has changed. */
   const char *now = strrchr (text, '>');
-  int value = safeguard_office_read_scale (field, now != NULL ? now + 1 : text);
+  int value = safeguard_office_read_scale (field, now != NULL && now != text ? now + 1 : text);
 
   if (value == SAFEGUARD_NOT_COUNTED && *safeguard_office_key (line->office, text) != '\0')
     safeguard_office_tell_unread (line, safeguard_office_find_column (line->table, field),
@@ -23,7 +23,6 @@ read_score (const SafeguardOfficeLine *line, SafeguardYearRisk *risk)
   static const char *const fields[] = {"likelihood", "impact", "score"};
   double numbers[3];
 
-  risk->typed_score = safeguard_office_read_count (safeguard_office_get (line, "score"));
   /* "4 x 3 = 12" in one cell */
   for (guint i = 0; i < G_N_ELEMENTS (fields); i++)
     {
@@ -33,7 +32,7 @@ read_score (const SafeguardOfficeLine *line, SafeguardYearRisk *risk)
         continue;
       if (text == safeguard_office_get (line, "score"))
         {
-          gboolean has_score = safeguard_office_read_numbers (text, numbers, 3) == 3;
+          gboolean has_score = safeguard_office_find_numbers (text, numbers, 3) == 3;
           double score = has_score ? numbers[(int)MIN (numbers[0], 10) == risk->likelihood
                                                      && (int)MIN (numbers[1], 10) == risk->impact
                                                  ? 2
@@ -42,10 +41,23 @@ read_score (const SafeguardOfficeLine *line, SafeguardYearRisk *risk)
 
           risk->typed_score = score >= 1 && score <= 100 ? (int)score : SAFEGUARD_NOT_COUNTED;
         }
+      else
+        risk->typed_score = safeguard_office_get_score (line, "score");
       return;
     }
+  risk->typed_score = safeguard_office_get_score (line, "score");
   risk->likelihood = read_scale (line, "likelihood");
   risk->impact = read_scale (line, "impact");
+}
+
+static int
+read_score_before (const SafeguardOfficeLine *line)
+{
+  int likelihood, impact;
+
+  return safeguard_office_read_product (safeguard_office_get (line, "before"), &likelihood, &impact)
+             ? likelihood * impact
+             : safeguard_office_get_score (line, "before");
 }
 
 static gboolean
@@ -59,13 +71,16 @@ read_risk (SafeguardOfficeLine *line, gpointer data)
 
   if (risk.title == NULL && (risk.ref == NULL || safeguard_office_has (line, "title")))
     return safeguard_office_lacks (line, "title", "risk");
+
+  int limit = safeguard_office_get_score (line, "limit");
+
   if (group != NULL && group->limit == SAFEGUARD_NOT_COUNTED)
-    group->limit = safeguard_office_read_count (safeguard_office_get (line, "limit"));
+    group->limit = limit;
   read_score (line, &risk);
   if (risk.typed_score == SAFEGUARD_NOT_COUNTED && (risk.likelihood < 0 || risk.impact < 0))
     safeguard_office_remark (line->office, SAFEGUARD_YEAR_REMARK_FAULT, risk.at,
                              "the risk has no score, so it cannot be checked against its limit");
-  risk.score_before = safeguard_office_read_count (safeguard_office_get (line, "before"));
+  risk.score_before = read_score_before (line);
   risk.opened = safeguard_office_get_day (line, "opened", NULL);
   if (risk.opened == 0)
     risk.opened = safeguard_office_get_noted_day (line, "begun");

@@ -24,7 +24,7 @@ read_value (const SafeguardOfficeLine *line, const SafeguardOfficeField *field, 
   if (*text == '\0')
     return FALSE;
   if (field->type == SAFEGUARD_OFFICE_FIELD_NUMBER)
-    return safeguard_office_read_numbers (text, value, 1) == 1;
+    return safeguard_office_find_numbers (text, value, 1) == 1;
   if (field->type == SAFEGUARD_OFFICE_FIELD_DAY)
     return (*value = safeguard_office_read_day (text, &line->days, NULL)) > 0;
 
@@ -73,7 +73,7 @@ read_unused_number (const SafeguardOfficeLine *line,
 
   return is_unused && *text != '\0' && safeguard_office_is_number (text)
          && !safeguard_office_mentions ("session-heading", column->heading)
-         && safeguard_office_read_numbers (text, number, 1) == 1;
+         && safeguard_office_find_numbers (text, number, 1) == 1;
 }
 
 const char *

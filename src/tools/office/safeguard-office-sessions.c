@@ -50,7 +50,7 @@ read_time_cell (const char *text)
 {
   double fraction;
 
-  if (safeguard_office_is_number (text) && safeguard_office_read_numbers (text, &fraction, 1) == 1
+  if (safeguard_office_is_number (text) && safeguard_office_find_numbers (text, &fraction, 1) == 1
       && fraction > 0 && fraction < 1)
     return (guint)(fraction * 24 * 60 + 0.5);
 

@@ -333,10 +333,9 @@ add_old_workbook (SafeguardOffice *self, const char *name, GBytes *bytes, GError
     else
       g_ptr_array_add (visible, sheets->pdata[i]);
   add_packed_sheets (self, name, visible);
-  safeguard_office_omit (
-      self, (SafeguardCellPlace){name}, FALSE,
-      "only its values are read. Formulas, colours and merged or struck-out cells "
-      "cannot be seen in an .xls file. If it has any, save it as .xlsx");
+  safeguard_office_omit (self, (SafeguardCellPlace){name}, FALSE,
+                         "only its values are read. Formulas, colours and merged cells "
+                         "cannot be seen in an .xls file. If it has any, save it as .xlsx");
 
   return TRUE;
 }
@@ -425,7 +424,8 @@ add_text (SafeguardOffice *self, const char *name, GBytes *bytes, GError **error
       name, decoded, "UTF-8", delimiter != '\0' ? delimiter : ',', error);
 
   if (extract != NULL)
-    add_sheet (self, (SafeguardCellPlace){name}, extract, TRUE);
+    add_sheet (self, (SafeguardCellPlace){name}, extract, TRUE)->has_decimal_commas
+        = delimiter != '\0' && delimiter != ',';
 
   return extract != NULL;
 }

@@ -72,7 +72,7 @@ safeguard_table_copy_hash_cell (SafeguardTableCopy *copy,
     return hash_date (date, is_rough);
   if ((safeguard_office_is_number (text)
        || (column->field != NULL && column->field->type == SAFEGUARD_OFFICE_FIELD_NUMBER))
-      && safeguard_office_read_numbers (text, &number, 1) == 1 && ABS (number) < 1e12)
+      && safeguard_office_find_numbers (text, &number, 1) == 1 && ABS (number) < 1e12)
     return number != 0
                ? safeguard_hash_mix (3, (guint64)(ABS (number) * (is_rough ? 1 : 100) + 0.5))
                : 0;

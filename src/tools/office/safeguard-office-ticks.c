@@ -79,7 +79,7 @@ safeguard_office_unify_ticks (SafeguardOffice *self, SafeguardOfficeSheet *sheet
   /* Word's check box shows a cross when it is selected. Beside ticks, a cross means no. */
   for (guint i = 0; i < crossed_boxes->len && (has_ticks || has_empty_boxes); i++)
     *(const char **)crossed_boxes->pdata[i] = has_ticks ? SAFEGUARD_CROSS : SAFEGUARD_TICK;
-  if (sheet->formatting == NULL)
+  if (sheet->formatting == NULL || sheet->formatting->is_partial)
     read_lost_crosses (self, sheet);
   if (was_wingdings)
     safeguard_office_remark (self, SAFEGUARD_YEAR_REMARK_READ_AS,

@@ -60,8 +60,7 @@ safeguard_office_report_lost_cell (SafeguardOffice *self,
 gboolean
 safeguard_office_may_be_formula (const SafeguardOfficeSheet *sheet, const char *text)
 {
-  /* Only an .xls file has named sheets with no formatting. */
-  return sheet->sheet != NULL && sheet->formatting == NULL && *text == '\0'
+  return sheet->formatting != NULL && sheet->formatting->is_partial && *text == '\0'
          && text != safeguard_office_dash;
 }
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Numbers, references and marks as people type them. */
+/* Amounts, scales, references and marks as people type them. */
 #include "safeguard-office-words-private.h"
 
 #include "safeguard-sum-private.h"
@@ -8,71 +8,6 @@
 
 #define DIGITS "0123456789"
 #define HIGHEST_ON_A_SCALE 5
-#define MOST_COUNTED 1000000
-
-/* "1,234.5", "19,5": a comma before three digits divides thousands. Returns where it ends. @number
- * may be NULL. */
-static const char *
-read_number (const char *at, double *number)
-{
-  char plain[32];
-  gsize n = 0;
-  gboolean has_point = FALSE;
-
-  for (;; at++)
-    {
-      gsize behind = *at == ',' || *at == '.' ? strspn (at + 1, DIGITS) : 0;
-
-      if (*at == ',' && behind == 3 && !has_point)
-        continue;
-      if (!g_ascii_isdigit (*at) && (behind == 0 || has_point))
-        break;
-      has_point |= behind > 0;
-      if (n < sizeof plain - 8)
-        plain[n++] = behind > 0 ? '.' : *at;
-    }
-  if ((*at == 'E' || *at == 'e') && (at[1] == '-' || at[1] == '+') && g_ascii_isdigit (at[2]))
-    {
-      gsize length = 2 + MIN (strspn (at + 2, DIGITS), 2);
-
-      memcpy (plain + n, at, length);
-      n += length;
-      at += length;
-    }
-  plain[n] = '\0';
-  if (number != NULL)
-    *number = g_ascii_strtod (plain, NULL);
-
-  return at;
-}
-
-guint
-safeguard_office_read_numbers (const char *text, double *numbers, guint most)
-{
-  guint n = 0;
-
-  for (const char *at = strpbrk (text, DIGITS); at != NULL && n < most; at = strpbrk (at, DIGITS))
-    {
-      gboolean is_negative = at == text + 1 && *text == '-';
-
-      at = read_number (at, numbers + n);
-      numbers[n++] *= is_negative ? -1 : 1;
-    }
-
-  return n;
-}
-
-gboolean
-safeguard_office_is_number (const char *text)
-{
-  const char *at = text + strspn (text, "£(<>-+ ");
-
-  if (!g_ascii_isdigit (*at))
-    return FALSE;
-  at = read_number (at, NULL);
-
-  return at[strspn (at, "%)* ")] == '\0';
-}
 
 /* A minus sign or a pair of brackets makes a number negative. Returns FALSE if its sign is not
  * clear, as in "(+120)". */
@@ -84,7 +19,7 @@ read_signed (const char *text, double *number)
 
   const char *digits = strpbrk (text, DIGITS);
   double size;
-  const char *end = read_number (digits, &size);
+  const char *end = safeguard_office_scan_number (digits, &size);
   g_autoptr (GString) marks = g_string_new (NULL);
 
   for (const char *c = text; *c != '\0'; c++)
@@ -105,18 +40,12 @@ read_signed (const char *text, double *number)
   return TRUE;
 }
 
-/* A comma can be a decimal point, as in "1250,50". In "£12,50" or "12,5000" it is more likely to be
- * a typo for thousands. */
+/* A comma can be a decimal point, as in "1250,50", but not in "£12,50". */
 static gboolean
 has_misplaced_comma (const char *text)
 {
-  const char *comma = strrchr (text, ',');
-  gsize n_after = comma != NULL ? strspn (comma + 1, DIGITS) : 3;
-
-  if (n_after == 3 || strspn (strpbrk (text, DIGITS), DIGITS) > 3)
-    return FALSE;
-
-  return n_after == 4 || strstr (text, "£") != NULL;
+  return safeguard_office_has_stray_comma (strpbrk (text, DIGITS))
+         || (safeguard_office_has_unclear_comma (text) && strstr (text, "£") != NULL);
 }
 
 gboolean
@@ -158,17 +87,6 @@ safeguard_office_read_pence (const char *text, gint64 *pence)
   return *pence > -SAFEGUARD_OFFICE_MAX_PENCE && *pence < SAFEGUARD_OFFICE_MAX_PENCE;
 }
 
-int
-safeguard_office_read_count (const char *text)
-{
-  double number;
-
-  return safeguard_office_read_numbers (text, &number, 1) == 1 && number >= 0
-                 && number <= MOST_COUNTED && number - (int)number < 1e-9
-             ? (int)number
-             : SAFEGUARD_NOT_COUNTED;
-}
-
 gsize
 safeguard_office_measure_ref (const char *text)
 {
@@ -191,7 +109,7 @@ safeguard_office_measure_ref (const char *text)
 int
 safeguard_office_read_scale (const char *scale, const char *text)
 {
-  int count = safeguard_office_read_count (text);
+  int count = safeguard_office_read_rank (text);
 
   for (int i = 1; count == SAFEGUARD_NOT_COUNTED && i <= HIGHEST_ON_A_SCALE; i++)
     {
@@ -203,6 +121,16 @@ safeguard_office_read_scale (const char *scale, const char *text)
     }
 
   return count >= 1 && count <= 10 ? count : SAFEGUARD_NOT_COUNTED;
+}
+
+/* Whether @next continues the number before it, as in "3.5" or "3O". */
+static gboolean
+continues_number (const SafeguardToken *next)
+{
+  if (next->digits > 0)
+    return next->mark == '\0' || (!next->is_spaced && strchr (".,", next->mark) != NULL);
+
+  return *next->word != '\0' && next->start == next[-1].end;
 }
 
 gboolean
@@ -225,7 +153,8 @@ safeguard_office_read_product (const char *text, int *first, int *second)
         continue;
       *first = (int)t->number;
       *second = (int)next->number;
-      return next->digits == 1;
+      return next->digits == 1 && !continues_number (next + 1)
+             && !(i > 0 && t[-1].digits > 0 && !t->is_spaced && continues_number (t));
     }
 
   return FALSE;

@@ -136,8 +136,25 @@ typedef enum
 /* What a text says will follow a rapid review. */
 SafeguardReviewDecision safeguard_office_read_review_decision (const char *text);
 
-/* Reads up to @most numbers: 12 from "RED 12", or 20, 6 and 4 from "20 / 6 / 4". */
+/* --- numbers. A `read` function accounts for the whole cell, so "45O" and "1 090" have no value.
+ */
+
+/* Reads the digits at @at, as in "1,234.5" or "19,5". Returns their end. @number may be NULL. */
+const char *safeguard_office_scan_number (const char *at, double *number);
+/* Finds up to @most runs of digits, whatever is around them. Never use one as a figure. */
+guint safeguard_office_find_numbers (const char *text, double *numbers, guint most);
+/* Reads "1,090", "84%", "RED 12", "12 children (3 online)", or the 14 of "14 of 15". */
+gboolean safeguard_office_read_number (const char *text, double *number);
+/* Reads "20 / 6 / 4". Returns how many numbers there are, or 0 if there are more than @most. */
 guint safeguard_office_read_numbers (const char *text, double *numbers, guint most);
+/* Reads "14 of 15" or "14/15". */
+gboolean safeguard_office_read_part (const char *text, double *part, double *whole);
+/* Whether the number at @digits has a comma that can mean nothing, as "1,0900" has. */
+gboolean safeguard_office_has_stray_comma (const char *digits);
+/* Whether the first number is like "1,09", which may have a decimal comma or a missing digit. */
+gboolean safeguard_office_has_unclear_comma (const char *text);
+/* Whether it is like "1.090", in which the point may separate thousands. */
+gboolean safeguard_office_has_unclear_point (const char *text);
 /* Whether it is a number with at most a sign, a currency, "<" or "%". */
 gboolean safeguard_office_is_number (const char *text);
 /* Reads "1,200", "(£300)" or "12.5k". Returns FALSE if @text is not one amount in pounds. */
@@ -146,8 +163,11 @@ gboolean safeguard_office_read_pounds (const char *text, double *pounds);
 constexpr gint64 SAFEGUARD_OFFICE_MAX_PENCE = 1000000000000;
 /* The same as safeguard_office_read_pounds(), to the nearest penny and below that limit. */
 gboolean safeguard_office_read_pence (const char *text, gint64 *pence);
-/* The first number, or NOT_COUNTED if it is missing, negative or not whole. */
+/* Each returns NOT_COUNTED if the number is missing, negative or not whole. */
+int safeguard_office_to_count (double number);
 int safeguard_office_read_count (const char *text);
+/* The same for a stage or a score, which can have a letter, as in "L2", "2nd", "2a" or "12 H". */
+int safeguard_office_read_rank (const char *text);
 /* The length of a leading reference such as "A01", "12" or "QA-25/3", or 0. */
 gsize safeguard_office_measure_ref (const char *text);
 /* Reads a number from 1 to 10, or a usual word as 1 to 5, or returns NOT_COUNTED. @scale is
