@@ -160,6 +160,9 @@ print (SafeguardCommand *command, JsonObject *answer, SafeguardPage *page)
       print_details (command, safeguard_json_element (answer, "results", 0), page);
       return;
     }
+  if (safeguard_json_text (answer, "answer") != NULL)
+    safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, "",
+                              safeguard_json_text (answer, "answer"));
   print_words (answer, page);
   for (; shown < safeguard_json_length (answer, "results"); shown++)
     {

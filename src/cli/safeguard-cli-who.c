@@ -261,11 +261,14 @@ print_matched (JsonObject *answer, SafeguardPage *page)
 static void
 print_whole (SafeguardCommand *command, JsonObject *who, guint most, SafeguardPage *page)
 {
+  const char *answer = safeguard_json_text (who, "answer");
   const char *led_by = safeguard_json_text (who, "asked");
   const char *note = safeguard_json_text (who, "note");
   g_autofree char *asked = led_by != NULL ? begin_sentence (led_by) : NULL;
   g_autofree char *says = begin_sentence (safeguard_json_text (who, "says"));
 
+  if (answer != NULL)
+    safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, "", answer);
   if (asked != NULL)
     safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, "", asked);
   safeguard_page_paragraph (page, SAFEGUARD_TONE_STRONG, "", says);

@@ -140,10 +140,11 @@ read_attendance (SafeguardRequest *request,
       safeguard_request_locate (safeguard_node_get (record, "body"), error);
       return NULL;
     }
-  if (!add_meetings (request, meetings, FALSE, SAFEGUARD_RECORD (attendance), error)
+  /* The classes come first, because they can add members. */
+  if (!add_classes (request, safeguard_node_get (record, "classes"), attendance, error)
+      || !add_meetings (request, meetings, FALSE, SAFEGUARD_RECORD (attendance), error)
       || !add_meetings (request, safeguard_node_get (record, "planned"), TRUE,
-                        SAFEGUARD_RECORD (attendance), error)
-      || !add_classes (request, safeguard_node_get (record, "classes"), attendance, error))
+                        SAFEGUARD_RECORD (attendance), error))
     return NULL;
 
   return safeguard_record_view_as_known (request, g_steal_pointer (&attendance));

@@ -6,8 +6,10 @@
 
 #include "loader/safeguard-loader-private.h"
 #include "safeguard-answer-summary-private.h"
+#include "safeguard-headline-private.h"
 #include "safeguard-node-remedy-private.h"
 #include "safeguard-search-private.h"
+#include "safeguard-who-private.h"
 #include "safeguard-words-private.h"
 
 /* Without "explain". */
@@ -61,6 +63,19 @@ write_summary (const SafeguardRequest *request, SafeguardLeadsTo concern, Safegu
   safeguard_answer_summary_write (request, &parts, builder);
 }
 
+/* A list of rules cannot say that no rule names a chair, and may start with another area's. */
+static void
+write_direct_answer (SafeguardPolicy *policy, const char *query, SafeguardJson *builder)
+{
+  SafeguardGovernance *governance = safeguard_policy_get_governance (policy, NULL);
+  g_autofree char *answer
+      = governance != NULL ? safeguard_who_answer_question (governance, query) : NULL;
+
+  safeguard_json_add_optional_text (builder, "answer", answer);
+  if (answer != NULL)
+    safeguard_headline_keep (builder, NULL, answer, NULL);
+}
+
 gboolean
 safeguard_door_search (SafeguardRequest *request, SafeguardJson *builder, GError **error)
 {
@@ -101,6 +116,7 @@ safeguard_door_search (SafeguardRequest *request, SafeguardJson *builder, GError
   safeguard_door_begin_answer_of (policy, builder);
   safeguard_json_add_boolean (builder, "may_be_a_concern", concern >= SAFEGUARD_LEADS_TO_SIGN);
   safeguard_search_write (&search, builder);
+  write_direct_answer (policy, query, builder);
   write_summary (request, concern, builder);
   safeguard_json_end_object (builder);
 

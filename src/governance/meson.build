@@ -64,6 +64,7 @@ safeguard_sources += files(
   'safeguard-vote-ruling.c',
   'safeguard-vote-summary.c',
   'safeguard-vote.c',
+  'safeguard-who-chairs.c',
   'safeguard-who-definitions.c',
   'safeguard-who.c',
   'safeguard-workstream-ruling.c',

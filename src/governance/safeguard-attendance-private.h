@@ -30,6 +30,12 @@ struct _SafeguardAttendanceClass
 /* Records that the group has this member, even if it attended no meeting. */
 void safeguard_attendance_expect (SafeguardAttendance *self, const char *seat);
 
+/* As safeguard_attendance_find_present(), but it also knows the members that @self lists. */
+const char *
+safeguard_attendance_find_member (SafeguardAttendance *self, const char *said, GError **error);
+/* Whether the member comes from arrangements that are in force, and is not only suggested. */
+gboolean safeguard_seat_is_current (const SafeguardSeat *seat);
+
 /* One member's attendance figures. */
 typedef struct
 {

@@ -8,6 +8,7 @@
 #include "safeguard-finding-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-meeting-private.h"
 #include "safeguard-phrase-private.h"
 #include "safeguard-actors-partners-private.h"
 #include "safeguard-unreadable-events-private.h"
@@ -35,6 +36,8 @@ struct _SafeguardAttendanceRuling
   GPtrArray *findings; /* of the meetings: those that are not counted */
   guint held;
   gboolean undecided;
+  gboolean uses_suggestion;    /* some member's minimum is the model's */
+  gboolean misses_own_minimum; /* some member cannot reach a minimum that is not the model's */
 };
 
 struct _SafeguardAttendanceRulingClass
@@ -121,6 +124,12 @@ is_for_body (const SafeguardMinimum *minimum, const char *body)
   return minimum->bodies[0] == NULL || g_strv_contains ((const char *const *)minimum->bodies, body);
 }
 
+static gboolean
+is_suggestion (GListModel *citations)
+{
+  return safeguard_citations_get_basis (citations, SAFEGUARD_BASIS_LOCAL) == SAFEGUARD_BASIS_MODEL;
+}
+
 /* A rule that is only suggested is spelt out, because the reader has no document to find it in. */
 static void
 set_suggested_rule (SafeguardAttendanceRuling *self, SafeguardSummaryParts *out)
@@ -134,7 +143,7 @@ set_suggested_rule (SafeguardAttendanceRuling *self, SafeguardSummaryParts *out)
       const SafeguardMinimum *minimum = g_ptr_array_index (rules->minimums, i);
       g_autofree char *classes = g_strjoinv (" and ", minimum->of);
 
-      if (!is_for_body (minimum, self->body))
+      if (!is_for_body (minimum, self->body) || !is_suggestion (minimum->citations))
         continue;
       g_string_append_printf (says,
                               citations == NULL ? "%s members attend %d%% of meetings"
@@ -142,7 +151,7 @@ set_suggested_rule (SafeguardAttendanceRuling *self, SafeguardSummaryParts *out)
                               classes, minimum->per_cent);
       citations = minimum->citations;
     }
-  if (safeguard_citations_get_basis (citations, SAFEGUARD_BASIS_LOCAL) == SAFEGUARD_BASIS_MODEL)
+  if (citations != NULL && self->uses_suggestion)
     safeguard_summary_set_rule (out, rules->layers, citations, says->str, "attendance rules");
 }
 
@@ -152,15 +161,18 @@ safeguard_attendance_ruling_summarise (SafeguardRuling *ruling, SafeguardSummary
   SafeguardAttendanceRuling *self = SAFEGUARD_ATTENDANCE_RULING (ruling);
   const char *name = safeguard_attendance_ruling_get_name (self);
   guint below = 0;
-  guint open = 0;
+  guint open = 0, unclear = 0;
 
   for (guint i = 0; i < self->seats->len; i++)
     {
       SafeguardAnswer reachable
           = safeguard_seat_attendance_get_reachable (g_ptr_array_index (self->seats, i));
+      int least, most;
 
+      safeguard_seat_attendance_get_minimums (g_ptr_array_index (self->seats, i), &least, &most);
       below += reachable == SAFEGUARD_ANSWER_NO;
       open += reachable == SAFEGUARD_ANSWER_UNDECIDED;
+      unclear += reachable == SAFEGUARD_ANSWER_UNDECIDED && most > 0;
     }
 
   set_suggested_rule (self, out);
@@ -169,12 +181,14 @@ safeguard_attendance_ruling_summarise (SafeguardRuling *ruling, SafeguardSummary
     safeguard_summary_add_notice (out, "This group is not listed, so its members are assumed to be "
                                        "the 3 partners and anyone who attended.");
 
-  const char *missed = out->rule != NULL ? "summary-below-suggested" : "summary-not-attended";
-  g_autofree char *n = g_strdup_printf ("%u", below);
+  const char *missed
+      = self->misses_own_minimum ? "summary-not-attended" : "summary-below-suggested";
+  g_autofree char *n = g_strdup_printf ("%u", below > 0 ? below : unclear);
   g_autofree char *all = g_strdup_printf ("%u", self->seats->len);
   g_autofree char *text
       = safeguard_phrase_fill (below > 0                              ? missed
                                : self->held + self->planned->len == 0 ? "summary-not-met"
+                               : unclear > 0                          ? "summary-attendance-unclear"
                                : open == self->seats->len             ? "summary-attendance-open"
                                                                       : "summary-attended",
                                "name", name, "n", n, "all", all, (char *)NULL);
@@ -206,6 +220,7 @@ safeguard_attendance_ruling_init (SafeguardAttendanceRuling *self)
 /* The meetings that count, one a day and hour. */
 typedef struct
 {
+  SafeguardAttendance *record;
   GHashTable *attended; /* seat or agency, borrowed -> how often */
   GPtrArray *present;   /* the same ids, in the order in which they first came */
   GHashTable *days;     /* set of the moments that were decided: held or not held */
@@ -228,8 +243,7 @@ take_held (SafeguardAttendanceRuling *self, SafeguardEvent *event, Tally *tally)
   self->held++;
   for (guint i = 0; present[i] != NULL; i++)
     {
-      const char *id
-          = safeguard_attendance_find_present (self->governance, self->body, present[i], NULL);
+      const char *id = safeguard_attendance_find_member (tally->record, present[i], NULL);
       guint n = GPOINTER_TO_UINT (g_hash_table_lookup (tally->attended, id));
 
       if (!g_hash_table_add (seen, (gpointer)id))
@@ -272,18 +286,51 @@ take_planned (SafeguardAttendanceRuling *self, SafeguardEvent *event, const Tall
     g_array_append_val (self->planned, moment->day);
 }
 
+/* With no @id, it finds a minimum that applies to every member. */
 static const SafeguardMinimum *
-find_minimum (const SafeguardAssuranceRules *rules, const char *body, const char *id)
+find_minimum (const SafeguardAssuranceRules *rules,
+              const char *body,
+              const char *id,
+              gboolean is_model)
 {
-  for (guint i = 0; id != NULL && i < rules->minimums->len; i++)
+  for (guint i = 0; i < rules->minimums->len; i++)
     {
       const SafeguardMinimum *minimum = g_ptr_array_index (rules->minimums, i);
 
-      if (is_for_body (minimum, body) && g_strv_contains ((const char *const *)minimum->of, id))
+      if (is_for_body (minimum, body)
+          && safeguard_citations_are_of_model (minimum->citations) == is_model
+          && (id != NULL ? g_strv_contains ((const char *const *)minimum->of, id)
+                         : minimum->of[0] == NULL))
         return minimum;
     }
 
   return NULL;
+}
+
+/* The partnership's own minimums come before the model's. Within each, the most specific wins.
+ * @agency and @seat_class may be NULL. */
+static const SafeguardMinimum *
+choose_minimum (const SafeguardAssuranceRules *rules,
+                const char *body,
+                const char *member,
+                const char *agency,
+                const char *seat_class)
+{
+  static const char *const occasional[] = {"observer", "papers-only", "item-only", NULL};
+  const char *const names[] = {member, agency, seat_class};
+  gboolean is_regular = seat_class == NULL || !g_strv_contains (occasional, seat_class);
+  const SafeguardMinimum *found = NULL;
+
+  for (int is_model = FALSE; found == NULL && is_model <= TRUE; is_model++)
+    {
+      for (guint i = 0; found == NULL && i < G_N_ELEMENTS (names); i++)
+        if (names[i] != NULL)
+          found = find_minimum (rules, body, names[i], is_model);
+      if (found == NULL && is_regular)
+        found = find_minimum (rules, body, NULL, is_model);
+    }
+
+  return found;
 }
 
 /* A seat of a class of its own may have no minimum at all, and a chair has none that is said of
@@ -306,21 +353,23 @@ find_possible (const SafeguardAssuranceRules *rules, const char *body, Safeguard
     }
 }
 
-/* What is supplied for the seat comes first, then what the documents say of the seat itself, then
- * of its class. */
+/* The record's own terms come first, then the member's own minimum, and then the rules. */
 static void
-find_terms (const SafeguardAssuranceRules *rules,
+find_terms (SafeguardGovernance *governance,
             const char *body,
             const SafeguardSeatTerms *seat,
             const SafeguardSuppliedTerms *supplied,
             SafeguardSeatCount *out)
 {
-  const SafeguardMinimum *minimum = find_minimum (rules, body, seat->id);
+  const SafeguardSeat *member = safeguard_governance_find_seat (governance, seat->id, NULL);
 
   out->seat_class
       = supplied != NULL && supplied->seat_class != NULL ? supplied->seat_class : seat->seat_class;
-  if (minimum == NULL)
-    minimum = find_minimum (rules, body, out->seat_class);
+
+  const SafeguardMinimum *minimum
+      = choose_minimum (governance->assurance, body, seat->id,
+                        member != NULL && member->votes ? member->agency : NULL, out->seat_class);
+
   if (supplied != NULL && supplied->per_cent > 0)
     out->minimum = supplied->per_cent;
   else if (seat->per_cent > 0)
@@ -334,82 +383,129 @@ find_terms (const SafeguardAssuranceRules *rules,
       out->citations = minimum->citations;
     }
   else
-    find_possible (rules, body, out);
+    find_possible (governance->assurance, body, out);
 }
 
 static void
-count_seat (SafeguardAttendanceRuling *self,
-            SafeguardAttendance *attendance,
-            const SafeguardSeatTerms *seat,
-            const Tally *tally)
+count_seat (SafeguardAttendanceRuling *self, const SafeguardSeatTerms *seat, const Tally *tally)
 {
   SafeguardSeatCount count
       = {.held = self->held,
          .attended = GPOINTER_TO_UINT (g_hash_table_lookup (tally->attended, seat->id))};
-  SafeguardSeatAttendance *attended;
 
-  find_terms (self->governance->assurance, self->body, seat,
-              g_hash_table_lookup (attendance->supplied, seat->id), &count);
-  attended = safeguard_seat_attendance_new (seat, &count, self->planned);
+  find_terms (self->governance, self->body, seat,
+              g_hash_table_lookup (tally->record->supplied, seat->id), &count);
+
+  SafeguardSeatAttendance *attended = safeguard_seat_attendance_new (seat, &count, self->planned);
+  GListModel *source = count.most != NULL ? count.most->citations : count.citations;
+  gboolean is_suggested = is_suggestion (source);
+
   self->undecided = self->undecided || safeguard_seat_attendance_is_open (attended);
+  self->uses_suggestion |= is_suggested;
+  self->misses_own_minimum
+      |= !is_suggested && safeguard_seat_attendance_get_reachable (attended) == SAFEGUARD_ANSWER_NO;
   g_ptr_array_add (self->seats, attended);
 }
 
-/* A member that only the model suggests is counted once the record names it. */
 static gboolean
-is_expected (SafeguardAttendance *attendance, const SafeguardSeatTerms *seat)
+is_named (const Tally *tally, const char *id)
 {
-  return seat->is_member
-         && (g_hash_table_contains (attendance->supplied, seat->id)
-             || !safeguard_seat_is_assumed (
-                 safeguard_governance_find_seat (attendance->governance, seat->id, NULL)));
+  return id != NULL
+         && (g_hash_table_contains (tally->attended, id)
+             || g_hash_table_contains (tally->record->supplied, id));
 }
 
-static void
-count_partners (SafeguardAttendanceRuling *self,
-                SafeguardAttendance *attendance,
-                const Tally *tally)
+static gboolean
+is_partner (const SafeguardAttendanceRuling *self, const char *id)
+{
+  return id != NULL
+         && g_strv_contains (safeguard_actors_get_partners (self->governance->actors), id);
+}
+
+static gboolean
+names_member_of (const SafeguardAttendanceRuling *self, const char *agency, const Tally *tally)
+{
+  for (guint i = 0; i < self->governance->seats->len; i++)
+    {
+      const SafeguardSeat *seat = g_ptr_array_index (self->governance->seats, i);
+
+      if (seat->votes && g_strcmp0 (seat->agency, agency) == 0 && is_named (tally, seat->id))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* Whether a member that the record never names has missed every meeting. Suggested or expired rules
+ * show that only for a safeguarding partner. An agency's own row covers its members. */
+static gboolean
+is_expected (const SafeguardAttendanceRuling *self, const SafeguardSeat *seat, const Tally *tally)
+{
+  if (seat->standing != SAFEGUARD_STANDING_MEMBER || is_named (tally, seat->agency))
+    return FALSE;
+
+  return safeguard_seat_is_current (seat)
+         || (seat->klass == SAFEGUARD_SEAT_STATUTORY && is_partner (self, seat->agency)
+             && !names_member_of (self, seat->agency, tally));
+}
+
+static int
+compare_ids (gconstpointer a, gconstpointer b)
+{
+  return strcmp (a, b);
+}
+
+/* The agencies and the record's own members, in the order in which they first came, and then those
+ * that never did. (transfer container) */
+static GPtrArray *
+list_others (const SafeguardAttendanceRuling *self, const Tally *tally)
 {
   const char *const *partners = safeguard_actors_get_partners (self->governance->actors);
-
-  for (guint i = 0; partners[i] != NULL; i++)
-    {
-      const SafeguardSeatTerms partner
-          = {.id = (char *)partners[i],
-             .name = (char *)safeguard_actors_name (self->governance->actors, partners[i]),
-             .seat_class = (char *)"statutory"};
-
-      count_seat (self, attendance, &partner, tally);
-    }
-}
-
-/* The seats of the body, then the agencies that came and have none of their own. */
-static void
-count_seats (SafeguardAttendanceRuling *self, SafeguardAttendance *attendance, const Tally *tally)
-{
-  const SafeguardAssuranceRules *rules = self->governance->assurance;
+  g_autoptr (GList) listed
+      = g_list_sort (g_hash_table_get_keys (tally->record->supplied), compare_ids);
+  GPtrArray *ids = g_ptr_array_new ();
   gboolean is_unlisted = self->naming == SAFEGUARD_NAMING_UNLISTED;
 
-  if (is_unlisted)
-    count_partners (self, attendance, tally);
+  for (guint i = 0; is_unlisted && partners[i] != NULL; i++)
+    g_ptr_array_add (ids, (gpointer)partners[i]);
+  for (guint i = 0; i < tally->present->len; i++)
+    if (!is_unlisted || !is_partner (self, tally->present->pdata[i]))
+      g_ptr_array_add (ids, tally->present->pdata[i]);
+  for (const GList *one = listed; one != NULL; one = one->next)
+    if (!g_hash_table_contains (tally->attended, one->data)
+        && (!is_unlisted || !is_partner (self, one->data)))
+      g_ptr_array_add (ids, one->data);
+
+  return ids;
+}
+
+/* The group's members, and then everyone else that the record names. */
+static void
+count_seats (SafeguardAttendanceRuling *self, const Tally *tally)
+{
+  const SafeguardAssuranceRules *rules = self->governance->assurance;
+  g_autoptr (GPtrArray) others = list_others (self, tally);
+
   for (guint i = 0; i < rules->seats->len; i++)
     {
       const SafeguardSeatTerms *seat = g_ptr_array_index (rules->seats, i);
 
       if (safeguard_seat_terms_is_of (seat, self->body)
-          && (is_expected (attendance, seat) || g_hash_table_contains (tally->attended, seat->id)))
-        count_seat (self, attendance, seat, tally);
+          && (is_named (tally, seat->id)
+              || is_expected (
+                  self, safeguard_governance_find_seat (self->governance, seat->id, NULL), tally)))
+        count_seat (self, seat, tally);
     }
-  for (guint i = 0; i < tally->present->len; i++)
+  for (guint i = 0; i < others->len; i++)
     {
-      char *id = g_ptr_array_index (tally->present, i);
+      char *id = g_ptr_array_index (others, i);
       const SafeguardSeatTerms agency
-          = {.id = id, .name = (char *)safeguard_actors_name (rules->actors, id)};
+          = {.id = id,
+             .name = (char *)safeguard_actors_name (rules->actors, id),
+             .seat_class = is_partner (self, id) ? (char *)"statutory" : NULL};
 
-      if (safeguard_seats_find (rules, self->body, id, NULL) == NULL
-          && !(is_unlisted
-               && g_strv_contains (safeguard_actors_get_partners (self->governance->actors), id)))
-        count_seat (self, attendance, &agency, tally);
+      if (safeguard_seats_find (rules, self->body, id, NULL) == NULL)
+        count_seat (self, &agency, tally);
     }
 }
 
@@ -460,7 +556,7 @@ safeguard_governance_assess_attendance (SafeguardGovernance *self,
   g_autoptr (GPtrArray) events = safeguard_record_list_by (SAFEGUARD_RECORD (attendance), &moment);
   g_autoptr (GPtrArray) all
       = safeguard_record_list_by (SAFEGUARD_RECORD (attendance), &SAFEGUARD_MOMENT_NONE);
-  Tally tally;
+  Tally tally = {.record = attendance};
   SafeguardAttendanceRuling *ruling;
 
   if (!safeguard_assurance_rules_check_policy (self->assurance, attendance->governance->assurance,
@@ -483,7 +579,7 @@ safeguard_governance_assess_attendance (SafeguardGovernance *self,
   for (guint i = 0; i < all->len; i++)
     take_planned (ruling, g_ptr_array_index (all, i), &tally);
   g_array_sort (ruling->planned, safeguard_compare_days);
-  count_seats (ruling, attendance, &tally);
+  count_seats (ruling, &tally);
   g_hash_table_unref (tally.attended);
   g_ptr_array_unref (tally.present);
   g_hash_table_unref (tally.days);

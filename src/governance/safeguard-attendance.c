@@ -20,6 +20,8 @@
  */
 G_DEFINE_FINAL_TYPE (SafeguardAttendance, safeguard_attendance, SAFEGUARD_TYPE_RECORD)
 
+#define OTHER_AREA "an organisation from another area"
+
 static const char *const event_types[] = {"held", "not-held", "planned", NULL};
 static const char *const classes[]
     = {"statutory", "core",     "adviser",     "lay",       "observer",
@@ -166,12 +168,67 @@ safeguard_attendance_find_present (const SafeguardGovernance *governance,
       return NULL;
     }
   if (safeguard_actors_find (governance->actors, agency, NULL) == NULL)
-    return "an organisation from another area";
+    return OTHER_AREA;
   only = find_only_seat (governance, body, agency, FALSE);
   if (only == NULL)
     only = find_only_seat (governance, body, agency, TRUE);
 
   return only != NULL ? only : agency;
+}
+
+/* Whether the group's members come from the area's own arrangements, and those are in force. */
+static gboolean
+has_own_members (const SafeguardAttendance *self)
+{
+  for (guint i = 0; i < self->governance->seats->len; i++)
+    {
+      const SafeguardSeat *seat = g_ptr_array_index (self->governance->seats, i);
+
+      if (safeguard_seat_is_of (seat, self->body) && safeguard_seat_is_current (seat))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
+gboolean
+safeguard_seat_is_current (const SafeguardSeat *seat)
+{
+  SafeguardBasis basis = safeguard_citations_get_basis (seat->citations, SAFEGUARD_BASIS_LOCAL);
+
+  return basis != SAFEGUARD_BASIS_MODEL && basis != SAFEGUARD_BASIS_EXPIRED;
+}
+
+const char *
+safeguard_attendance_find_member (SafeguardAttendance *self, const char *said, GError **error)
+{
+  gpointer listed;
+
+  if (g_hash_table_lookup_extended (self->supplied, said, &listed, NULL))
+    return listed;
+
+  const char *id = safeguard_attendance_find_present (self->governance, self->body, said, error);
+
+  if (id == NULL && !has_own_members (self))
+    safeguard_error_set_remedy (error, "If this is a member of your group, first give their class "
+                                       "or minimum under 'classes'.");
+
+  return id;
+}
+
+/* Suggested or expired rules cannot show that the user's list is wrong, so any name is a member. */
+static const char *
+find_listed (SafeguardAttendance *self, const char *said, GError **error)
+{
+  gboolean is_open = !has_own_members (self);
+  const char *id = safeguard_attendance_find_present (self->governance, self->body, said,
+                                                      is_open ? NULL : error);
+
+  if (id == NULL)
+    return is_open && safeguard_governance_check_text (said, "member", error) ? said : NULL;
+
+  /* Other areas' organisations share one id, but each that is listed has its own minimum. */
+  return g_str_equal (id, OTHER_AREA) ? said : id;
 }
 
 static gboolean
@@ -190,7 +247,7 @@ safeguard_attendance_accepts_event (SafeguardRecord *record, SafeguardEvent *eve
   if (present == NULL)
     return FALSE;
   for (guint i = 0; present[i] != NULL; i++)
-    if (safeguard_attendance_find_present (self->governance, self->body, present[i], error) == NULL)
+    if (safeguard_attendance_find_member (self, present[i], error) == NULL)
       return FALSE;
 
   return TRUE;
@@ -271,11 +328,12 @@ safeguard_attendance_get_body (SafeguardAttendance *self)
 /**
  * safeguard_attendance_set_class:
  * @self: a record of attendance
- * @seat: the id of a seat of the body
+ * @seat: a member of the group, or an agency
  * @seat_class: its class, such as "statutory" or "adviser"
  * @error: return location for an error
  *
- * Supplies the class of a seat, where the documents do not say it.
+ * Gives the class of a member, who is then expected at every meeting. If the group's members are
+ * only suggested, or come from expired arrangements, @seat can be any name.
  *
  * Errors: %SAFEGUARD_ERROR_UNKNOWN_SEAT, naming the nearest;
  * %SAFEGUARD_ERROR_WRONG_VALUE for a class that does not exist.
@@ -297,7 +355,8 @@ safeguard_attendance_set_class (SafeguardAttendance *self,
   SAFEGUARD_HOLD_RECORD (self);
   SafeguardSuppliedTerms *supplied;
 
-  if (safeguard_seats_find (self->governance->assurance, self->body, seat, error) == NULL)
+  seat = find_listed (self, seat, error);
+  if (seat == NULL)
     return FALSE;
   if (!g_strv_contains (classes, seat_class))
     {
@@ -318,11 +377,11 @@ safeguard_attendance_set_class (SafeguardAttendance *self,
 /**
  * safeguard_attendance_set_minimum:
  * @self: a record of attendance
- * @seat: the id of a seat of the body
+ * @seat: a member of the group, or an agency
  * @per_cent: the minimum, from 1 to 100 per cent of the meetings
  * @error: return location for an error
  *
- * Supplies the minimum of a seat, where the documents do not say it.
+ * Gives the minimum attendance of a member. @seat is as for [method@Attendance.set_class].
  *
  * Errors: %SAFEGUARD_ERROR_UNKNOWN_SEAT, naming the nearest;
  * %SAFEGUARD_ERROR_OUT_OF_RANGE.
@@ -342,7 +401,8 @@ safeguard_attendance_set_minimum (SafeguardAttendance *self,
   g_return_val_if_fail (error == NULL || *error == NULL, FALSE);
 
   SAFEGUARD_HOLD_RECORD (self);
-  if (safeguard_seats_find (self->governance->assurance, self->body, seat, error) == NULL)
+  seat = find_listed (self, seat, error);
+  if (seat == NULL)
     return FALSE;
   if (per_cent < 1 || per_cent > 100)
     {

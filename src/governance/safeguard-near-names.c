@@ -184,7 +184,8 @@ find_group (SafeguardGovernance *self, const char *said)
 static char *
 remove_chair (const char *said)
 {
-  g_autofree char *key = safeguard_governance_make_key (said, ASKING_WORDS);
+  g_autofree char *key
+      = safeguard_governance_make_key (said, ASKING_WORDS "should will must can does do ");
   g_auto (GStrv) words = g_strsplit (key, " ", -1);
   guint n = g_strv_length (words);
 
@@ -197,12 +198,31 @@ remove_chair (const char *said)
   return g_strjoinv (" ", words);
 }
 
+/* Only a group has a chair, so "the rapid review" can mean the Rapid Review Panel. */
+static const SafeguardBody *
+find_chaired (SafeguardGovernance *self, const char *said)
+{
+  const SafeguardBody *body = find_group (self, said);
+  Match match = {0};
+
+  if (body != NULL)
+    return body;
+  for (guint i = 0; i < self->bodies->len; i++)
+    {
+      body = g_ptr_array_index (self->bodies, i);
+      if (has_same_words (body->name, said, GROUP_WORDS "panel "))
+        match_add (&match, body->id);
+    }
+
+  return match_get (&match) != NULL ? safeguard_governance_find_body (self, match.id, NULL) : NULL;
+}
+
 const SafeguardBody *
 safeguard_near_chaired_group (SafeguardGovernance *self, const char *said)
 {
   g_autofree char *group = is_name (said) ? remove_chair (said) : NULL;
 
-  return group != NULL && *group != '\0' ? find_group (self, group) : NULL;
+  return group != NULL && *group != '\0' ? find_chaired (self, group) : NULL;
 }
 
 static gboolean
@@ -222,7 +242,7 @@ find_chair (SafeguardGovernance *self, const char *group)
 {
   gboolean is_whole = means_partnership (self, group);
   const SafeguardBody *body = is_whole ? safeguard_governance_find_body (self, "partnership", NULL)
-                                       : find_group (self, group);
+                                       : find_chaired (self, group);
   const char *national = safeguard_actors_find (self->actors, "partnership-chair", NULL);
   const char *chair = body != NULL ? safeguard_who_find_chair (self, body) : NULL;
 

@@ -140,11 +140,18 @@ count_partners (const SafeguardGovernance *self)
   return n;
 }
 
-/* Whether the group's decision makers are exactly the safeguarding partners. Its decisions are then
- * their joint decisions. */
+/* Whether it is a board or an executive whose decision makers are exactly the safeguarding
+ * partners. Its decisions are then their joint decisions. A panel or a subgroup has only the powers
+ * that it is given, whoever sits on it. */
 static gboolean
 is_the_partners (const SafeguardGovernance *self, const char *id)
 {
+  const SafeguardBody *body = find_body (self, id);
+
+  if (body == NULL
+      || (g_strcmp0 (body->kind, "board") != 0 && g_strcmp0 (body->kind, "executive") != 0))
+    return FALSE;
+
   g_autoptr (GHashTable) partners = g_hash_table_new (g_str_hash, g_str_equal);
 
   for (guint i = 0; i < self->seats->len; i++)

@@ -96,8 +96,8 @@ void safeguard_rights_judge (const SafeguardGovernance *self,
 /* Whether it is one of the safeguarding partners or of the agencies that have a seat or a part. */
 gboolean safeguard_rights_is_agency (const SafeguardGovernance *self, const char *id);
 /* Whether @id acts for @holder: they are the same, one leads the other, or @id is a statutory
- * member for @holder. A group in which only the safeguarding partners decide, and all of them do,
- * acts for them jointly. */
+ * member for @holder. A board or an executive in which only the safeguarding partners decide, and
+ * all of them do, acts for them jointly. */
 gboolean
 safeguard_rights_acts_for (const SafeguardGovernance *self, const char *id, const char *holder);
 /* The SafeguardRight items of the group, and of those that it acts for. (transfer container) */

@@ -14,6 +14,9 @@ gboolean safeguard_who_write (SafeguardGovernance *self,
                               GError **error);
 /* Who chairs @body on the date of the rules. NULL if no chair is named, or their term has ended. */
 const char *safeguard_who_find_chair (const SafeguardGovernance *self, const SafeguardBody *body);
+/* If @said asks who chairs a group, one or two sentences that answer it. Otherwise NULL.
+ * (transfer full) */
+char *safeguard_who_answer_question (SafeguardGovernance *self, const char *said);
 /* A list of such objects: every body that exists on the day of the rules. */
 void safeguard_who_write_bodies (SafeguardGovernance *self, SafeguardJson *builder);
 /* Writes one object about who decides, signs or publishes a matter. Fails with UNKNOWN_MATTER,

@@ -33,6 +33,7 @@ typedef struct
   gboolean actor;
   const char *asked;   /* such as "a midwife works for: an NHS trust", or NULL */
   const char *matched; /* a sentence that says what the name was taken to mean; or NULL */
+  const char *answer;  /* to a question about a chair; or NULL */
 } Who;
 
 static Who
@@ -735,29 +736,6 @@ sum_up (const Who *who, const GPtrArray *seats, const char *const *members)
   return g_strconcat (name_of (who->governance, who->id), what != NULL ? ": " : NULL, what, NULL);
 }
 
-const char *
-safeguard_who_find_chair (const SafeguardGovernance *self, const SafeguardBody *body)
-{
-  const char *chair = body->chair;
-  SafeguardRightFound found = {.ground = SAFEGUARD_RIGHT_HELD};
-
-  if (chair == NULL)
-    return NULL;
-
-  safeguard_rights_judge (self, chair, "chair", body->id, safeguard_layers_get_on (self->layers),
-                          &found);
-  if (found.ground == SAFEGUARD_RIGHT_ENDED)
-    return NULL;
-  if (found.ground != SAFEGUARD_RIGHT_OPEN)
-    return chair;
-
-  /* A gap that starts on a date ends the named chair's term, as when the arrangements name a chair
-   * only for the first year. */
-  const SafeguardRight *right = self->assurance->rights->pdata[found.right];
-
-  return right->from != 0 ? NULL : chair;
-}
-
 /* The groups that it replaced, and those that replaced it. */
 static void
 write_succession (const Who *who, SafeguardJson *builder)
@@ -898,12 +876,16 @@ write_who (const Who *who, SafeguardJson *builder)
                               ? who->seat->citations
                               : safeguard_actors_get_citations (self->actors, who->own);
 
-  safeguard_headline_keep (builder, who->matched, says, citations);
+  if (who->answer != NULL)
+    safeguard_headline_keep (builder, NULL, who->answer, NULL);
+  else
+    safeguard_headline_keep (builder, who->matched, says, citations);
   safeguard_json_begin_object (builder);
   safeguard_json_add_text (builder, "id", who->id);
   safeguard_json_add_text (builder, "name", name_of (self, who->id));
   safeguard_json_add_text (builder, "kind", kind_of (who));
   safeguard_json_add_text (builder, "says", says);
+  safeguard_json_add_optional_text (builder, "answer", who->answer);
   safeguard_json_add_optional_text (builder, "asked", who->asked);
   safeguard_json_add_optional_text (builder, "matched", who->matched);
   safeguard_json_add_text (builder, "note", find_note (who));
@@ -1065,25 +1047,43 @@ is_known_name (SafeguardGovernance *self, const char *said)
   return who.body != NULL || who.seat != NULL || who.actor;
 }
 
-/* Answers for the only name that fits @said, or for a group whose chair is not known. */
+/* Describes the chair that @said asks about, or the group if it has no named chair. */
+static gboolean
+write_chair (SafeguardGovernance *self, const char *said, SafeguardJson *builder)
+{
+  g_autofree char *answer = safeguard_who_answer_question (self, said);
+
+  if (answer == NULL)
+    return FALSE;
+
+  const SafeguardBody *group = safeguard_near_chaired_group (self, said);
+  const char *chair = safeguard_who_find_chair (self, group);
+  Who who = look_up (self, chair != NULL ? chair : group->id);
+
+  who.answer = answer;
+  write_who (&who, builder);
+
+  return TRUE;
+}
+
+/* Answers for the only name that fits @said. */
 static gboolean
 write_near (SafeguardGovernance *self, const char *said, SafeguardJson *builder)
 {
   const char *id = safeguard_near_office (self, said);
-  const SafeguardBody *group = id == NULL ? safeguard_near_chaired_group (self, said) : NULL;
 
-  if (id == NULL && group == NULL)
+  if (id == NULL)
     return safeguard_who_write_near_defined (self->layers, said, safeguard_name_has_words, builder);
   /* The protection team is not the child protection conference. */
-  if (id != NULL && safeguard_name_has_words (name_of (self, id), said)
+  if (safeguard_name_has_words (name_of (self, id), said)
       && !safeguard_name_has_every_word (name_of (self, id), said)
       && safeguard_who_write_near_defined (self->layers, said, safeguard_name_has_every_word,
                                            builder))
     return TRUE;
 
-  Who who = look_up (self, id != NULL ? id : group->id);
-  g_autofree char *matched = safeguard_phrase_fill (id != NULL ? "who-matched" : "who-no-chair",
-                                                    "name", name_of (self, who.id), (char *)NULL);
+  Who who = look_up (self, id);
+  g_autofree char *matched
+      = safeguard_phrase_fill ("who-matched", "name", name_of (self, who.id), (char *)NULL);
 
   who.matched = matched;
   write_who (&who, builder);
@@ -1138,6 +1138,8 @@ safeguard_who_write (SafeguardGovernance *self,
 
   who.asked = asked;
 
+  if (!is_known_name (self, said) && write_chair (self, said, builder))
+    return TRUE;
   /* An exact match in the definitions comes before a guess. */
   if (!is_known_name (self, said) && find_called (self, MEETINGS, said) == NULL
       && safeguard_who_write_defined (self->layers, said, builder))

@@ -353,7 +353,7 @@ test_attendance (void)
       verb ("attendance", "stockport",
             "'input': {'body': 'partnership', 'from': '2017-04-01', 'to': '2018-03-31',"
             "'meetings': [{'at': '2017-05-02', 'present': ['police']}]}",
-            "result.seats[2].could_be[0]"));
+            "result.seats[2].minimum"));
   IS (cell (all, 2, "expected"), "1");
 }
 

@@ -24,17 +24,18 @@ function ruleItem({title, text, found_in: place, area, on, basis, citations}, to
 }
 
 /**
- * @param {{results: Rule[], corrected: {typed: string, taken_as: string}[], not_found: string[], may_be_a_concern: boolean,
+ * @param {{results: Rule[], corrected: {typed: string, taken_as: string}[], not_found: string[], may_be_a_concern: boolean, answer?: string,
  *   summary: import('../types').Summary}} found
  * @param {Tools} tools
  */
-function resultsOf({results, corrected, not_found: missing, may_be_a_concern: isConcern, summary}, tools) {
+function resultsOf({results, corrected, not_found: missing, may_be_a_concern: isConcern, answer, summary}, tools) {
   const [own, others] = [true, false].map(isOwn => results.filter(rule => (rule.found_in === 'policy') === isOwn));
   /** @param {Rule[]} rules */
   const list = rules => element('ul', {class: 'sg-entries sg-found govuk-body'}, ...rules.map(rule => ruleItem(rule, tools)));
   return element('div', {},
     isConcern ? element('p', {class: 'govuk-body sg-note'}, summary.headline, ' ',
       element('a', {class: 'govuk-link', href: '#concern'}, 'Get advice on a concern')) : null,
+    answer ? paragraph(answer, 'sg-note') : null,
     element('h2', {class: 'govuk-heading-m', id: 'answer', tabindex: -1}, `${own.length || 'No'} ${own.length === 1 ? 'result' : 'results'}`),
     ...corrected.map(word => paragraph(`Searched for “${word.taken_as}” instead of “${word.typed}”.`)),
     missing.length > 0 ? paragraph(`Not found: ${missing.join(', ')}.`) : null,

@@ -81,7 +81,7 @@ async function decides(common, answers, tools) {
 /** @param {any} common @param {import('../types').Answers} answers @param {import('../types').Tools} tools @returns {Promise<Found>} */
 async function does(common, answers, tools) {
   const questions = [/** @type {Question} */ ({id: 'who', kind: 'text', ask: 'Which group or person?',
-    hint: 'For example, the police, strategy discussion or designated officer'})];
+    hint: 'For example, the police, strategy discussion or who chairs the rapid review'})];
   if (!String(answers.who ?? '').trim())
     return {questions, more: []};
   const answer = await tools.ask({verb: 'who', ...common, who: answers.who});
@@ -92,12 +92,15 @@ async function does(common, answers, tools) {
   if (answer.error)
     return {questions, more: failure(answer.error)};
   const {who} = answer;
-  return {questions, policy: answer, more: [card(sentence(who.says), ...lapsed(answer),
+  return {questions, policy: answer, more: [card(who.answer ?? sentence(who.says), ...who.answer ? [paragraph(sentence(who.says))] : [],
+    ...who.matched ? [paragraph(who.matched)] : [], ...lapsed(answer),
     ...who.note ? [paragraph(sentence(who.note))] : [],
+    ...who.chair_name ? [paragraph(`Chair: ${who.chair_name}`)] : [],
+    ...who.open ? [paragraph(sentence(who.open))] : [],
     ...list('Members', who.seats, seat => seat.name),
     ...list('Decisions', who.decides, right => right.words),
     ...list('Joint decisions with the other partners', who.decides_together, right => right.words),
-    ...list('Duties', who.owes, duty => `${duty.name}: ${duty.limit}${duty.for_name ? `, for ${duty.for_name}` : ''}`),
+    ...list('Duties', who.owes, duty => `${duty.name}${duty.limit ? `: ${duty.limit}` : ''}${duty.for_name ? `, for ${duty.for_name}` : ''}`),
     ...who.citations?.length > 0 ? [paragraph(`Sources: ${sources(who.citations)}`)] : [])]};
 }
 
