@@ -201,7 +201,7 @@ interface Events extends
   Record<'decided', Record<'by' | 'case' | 'decision' | 'reason', 'text'> & Record<'currency' | 'digest' | 'generated' |
     'outcome' | 'source', 'any'>>,
   Record<'decision' | 'discussion', Record<'item' | 'what', 'text'>>,
-  Record<'decision-confirmed', Record<'meeting' | 'what', 'text'>>,
+  Record<'decision-confirmed', Record<'held-on', 'date'> & Record<'meeting' | 'what', 'text'>>,
   Record<'delegated' | 'substitute-named', Record<'person' | 'post', 'text'> & Record<'seat', 'any'> & Record<'until',
     'date'>>,
   Record<'delegation-ended' | 'stood-down', Record<'person' | 'post', 'text'> & Record<'seat', 'any'>>,

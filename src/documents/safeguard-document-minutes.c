@@ -68,7 +68,8 @@ typedef struct
 {
   GPtrArray *items; /* the first has the events that name no item */
   GHashTable *by_name;
-  GHashTable *rulings; /* from the event of a vote to its result */
+  GHashTable *rulings;   /* from the event of a vote to its result */
+  GHashTable *decisions; /* from the event of a decision to its SafeguardMeetingDecision */
   GHashTable *done;
 } Agenda;
 
@@ -169,6 +170,24 @@ fill_agenda (SafeguardComposer *self, SafeguardMeetingRuling *ruling, Agenda *ag
       g_ptr_array_add (find_item (agenda, events->pdata[i])->interests, events->pdata[i]);
 }
 
+/* What became of a decision whose quorum was missed or in doubt. */
+static void
+add_later_outcome (SafeguardComposer *self, const SafeguardMeetingDecision *decision)
+{
+  SafeguardDayNumber agreed = safeguard_meeting_get_agreement_date (self->result, decision->event);
+  SafeguardDayNumber day = decision->is_rejected ? decision->settled : decision->confirmed;
+  const char *id = decision->is_rejected ? "decision-rejected-later"
+                   : day == agreed       ? "decision-agreed-later"
+                                         : "decision-confirmed-later";
+
+  if (day != 0)
+    safeguard_paper_add_paragraph (
+        self->paper,
+        safeguard_composer_fill (self, id, "date", safeguard_composer_date (self, day), NULL));
+  else if (decision->lacks_quorum)
+    safeguard_composer_add_paragraph (self, "decision-to-confirm");
+}
+
 /* Votes have headings, so they come last. */
 static void
 add_decisions (SafeguardComposer *self, const Agenda *agenda, const Item *item)
@@ -177,7 +196,6 @@ add_decisions (SafeguardComposer *self, const Agenda *agenda, const Item *item)
     {
       SafeguardEvent *event = item->decisions->pdata[i];
       SafeguardQuorate quorate = safeguard_meeting_get_decision_quorum (self->result, event);
-      SafeguardDayNumber agreed = safeguard_meeting_get_agreement_date (self->result, event);
 
       safeguard_composer_add_field (self, "decision",
                                     safeguard_event_peek_particular (event, "what"));
@@ -185,10 +203,7 @@ add_decisions (SafeguardComposer *self, const Agenda *agenda, const Item *item)
         safeguard_composer_add_paragraph (self, "decision-not-quorate");
       else if (quorate == SAFEGUARD_QUORATE_UNDETERMINED)
         safeguard_composer_add_paragraph (self, "decision-quorum-unknown");
-      if (agreed != 0)
-        safeguard_paper_add_paragraph (
-            self->paper, safeguard_composer_fill (self, "decision-agreed-later", "date",
-                                                  safeguard_composer_date (self, agreed), NULL));
+      add_later_outcome (self, g_hash_table_lookup (agenda->decisions, event));
       if (safeguard_meeting_decision_lacks_vote (self->result, event))
         safeguard_composer_add_paragraph (self, "decision-needs-vote");
     }
@@ -309,6 +324,20 @@ put_progress (SafeguardComposer *self, SafeguardListing *table, SafeguardEvent *
       table, safeguard_composer_fill (self, id, "date", safeguard_composer_date (self, day), NULL));
 }
 
+/* Readers know a meeting by its date, and the business unit finds it by its reference. */
+static const char *
+name_earlier_meeting (SafeguardComposer *self, SafeguardEvent *event)
+{
+  const char *id = safeguard_event_peek_particular (event, "meeting");
+  SafeguardDayNumber day = 0;
+
+  if (!safeguard_event_read_day (event, SAFEGUARD_FIELD_HELD_ON, &day, NULL) || day == 0)
+    return id;
+
+  return safeguard_composer_fill (self, "dated-meeting", "meeting", id, "date",
+                                  safeguard_composer_date (self, day), NULL);
+}
+
 static void
 add_matters_arising (SafeguardComposer *self)
 {
@@ -340,10 +369,10 @@ add_matters_arising (SafeguardComposer *self)
                        : what != NULL                                       ? "confirmed"
                                                                             : "confirmed-all";
 
-      safeguard_paper_add_paragraph (
-          self->paper, safeguard_composer_fill (self, id, "meeting",
-                                                safeguard_event_peek_particular (event, "meeting"),
-                                                "what", what, NULL));
+      safeguard_paper_add_paragraph (self->paper,
+                                     safeguard_composer_fill (self, id, "meeting",
+                                                              name_earlier_meeting (self, event),
+                                                              "what", what, NULL));
     }
   safeguard_paper_take_table (self->paper, table);
 }
@@ -393,9 +422,13 @@ add_agenda (SafeguardComposer *self, SafeguardMeetingRuling *ruling)
   g_autoptr (GHashTable) by_name = safeguard_name_table_new (SAFEGUARD_NAME_OF_PERSON, NULL, NULL);
   g_autoptr (GHashTable) rulings = g_hash_table_new (NULL, NULL);
   g_autoptr (GHashTable) done = index_done (self->result);
-  Agenda agenda = {items, by_name, rulings, done};
+  g_autoptr (GArray) all = safeguard_meeting_list_decisions (self->result);
+  g_autoptr (GHashTable) decisions = g_hash_table_new (NULL, NULL);
+  Agenda agenda = {items, by_name, rulings, decisions, done};
   gboolean had_decisions = FALSE, had_actions = FALSE;
 
+  SAFEGUARD_ARRAY_FOREACH (SafeguardMeetingDecision, one, all)
+    g_hash_table_insert (decisions, one->event, one);
   fill_agenda (self, ruling, &agenda);
 
   const Item *general = items->pdata[0];

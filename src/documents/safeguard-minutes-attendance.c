@@ -252,6 +252,11 @@ safeguard_minutes_add_quorum (SafeguardComposer *self, SafeguardMeetingRuling *r
   safeguard_paper_add_paragraph (self->paper, safeguard_summary_get_headline (summary));
   add_quorum_changes (self, ruling->sitting);
   add_substitutes (self, ruling->meeting);
+  if (safeguard_meeting_find_own_quorum (self->result) != NULL)
+    {
+      safeguard_composer_add_paragraph (self, "own-quorum-met");
+      return;
+    }
   if (needs_chairs_ruling (self->result, ruling))
     add_chairs_ruling (self);
   if (safeguard_meeting_is_suggested (ruling->meeting))

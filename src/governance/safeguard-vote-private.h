@@ -11,8 +11,9 @@ typedef struct
   int place;                 /* among the voters of the decision; -1: it has no vote */
   SafeguardBallot ballot;    /* 0: none recorded */
   gboolean conflict;
-  gboolean has_interest;     /* declared at its meeting. Unlike a conflict, it changes no count */
-  gboolean is_not_attending; /* its meeting's attendance is recorded, and does not include it */
+  gboolean has_interest;      /* declared at its meeting. Unlike a conflict, it changes no count */
+  gboolean is_not_attending;  /* its meeting's attendance is recorded, and does not include it */
+  gboolean is_assumed_absent; /* its ballot was left blank, and it did not attend */
 } SafeguardVoterEntry;
 
 struct _SafeguardVote
@@ -79,6 +80,8 @@ struct _SafeguardVoteRuling
   SafeguardVoteOutcome outcome;
   SafeguardVoteOutcome counted; /* the outcome of the ballots alone, whatever the quorum */
   int row;
+  gboolean awaits_absent; /* everyone present agreed, so @counted assumes that the others will */
+  SafeguardDayNumber confirmed, rejected; /* when a vote that was in doubt was settled, or 0 */
   gboolean is_followed_up; /* its record shows that the step after a vote on notifying is done */
 };
 

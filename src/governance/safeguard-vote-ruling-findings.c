@@ -4,6 +4,15 @@
 
 #include <string.h>
 
+/* The general rule's own name, "Any other decision", says nothing about the motion. */
+static const char *
+name_decision (const SafeguardVoteRuling *self)
+{
+  const SafeguardVote *vote = self->vote;
+
+  return vote->rule == vote->governance->other_votes ? "The proposal" : vote->rule->name;
+}
+
 static void
 add_outcome (SafeguardVoteRuling *self, GPtrArray *out)
 {
@@ -22,7 +31,7 @@ add_outcome (SafeguardVoteRuling *self, GPtrArray *out)
       safeguard_finding_new (
           safeguard_vote_has_no_rule (self->vote) ? "vote-without-rule" : codes[self->outcome],
           decided ? safeguard_decision_get_citations (rule->decision, self->row) : rule->citations,
-          (const char *const *)rule->voters, "decision", rule->name, "row",
+          (const char *const *)rule->voters, "decision", name_decision (self), "row",
           decided ? safeguard_table_get_row (rule->decision->table, (guint)self->row)->id : "",
           referee != NULL ? "to" : NULL,
           referee != NULL ? safeguard_actors_name (self->vote->governance->actors, referee) : NULL,
@@ -34,12 +43,11 @@ add_quorum (SafeguardVoteRuling *self, GPtrArray *out)
 {
   const char *doubt = safeguard_vote_get_quorum_doubt (self->vote);
 
-  if (doubt != NULL)
-    g_ptr_array_add (out, safeguard_finding_new (safeguard_vote_is_inquorate (self->vote)
-                                                     ? "vote-not-quorate"
-                                                     : "vote-quorum-unconfirmed",
-                                                 NULL, NULL, "decision", self->vote->rule->name,
-                                                 "reason", doubt, NULL));
+  if (doubt != NULL && self->outcome != SAFEGUARD_VOTE_OUTCOME_CARRIED)
+    g_ptr_array_add (out, safeguard_finding_new (
+                              safeguard_vote_is_inquorate (self->vote) ? "vote-not-quorate"
+                                                                       : "vote-quorum-unconfirmed",
+                              NULL, NULL, "decision", name_decision (self), "reason", doubt, NULL));
 }
 
 static void
@@ -50,7 +58,7 @@ add_names (SafeguardVoteRuling *self, const char *code, char **ids, GPtrArray *o
 
   if (ids[0] != NULL)
     g_ptr_array_add (out, safeguard_finding_new (code, self->vote->rule->citations, NULL, "who",
-                                                 who, "decision", self->vote->rule->name, NULL));
+                                                 who, "decision", name_decision (self), NULL));
 }
 
 char **
@@ -112,7 +120,7 @@ static void
 add_entry (SafeguardVoteRuling *self, const SafeguardVoterEntry *entry, GPtrArray *out)
 {
   const char *who = safeguard_vote_name (self->vote, entry);
-  const char *decision = self->vote->rule->name;
+  const char *decision = name_decision (self);
   gboolean observer = entry->seat != NULL && entry->seat->klass == SAFEGUARD_SEAT_OBSERVER;
   gboolean voted = entry->ballot == SAFEGUARD_BALLOT_YES || entry->ballot == SAFEGUARD_BALLOT_NO;
   g_autofree char *voters = safeguard_assurance_rules_list_bodies (
@@ -146,7 +154,7 @@ add_signature (SafeguardVoteRuling *self, SafeguardEvent *event, GPtrArray *out)
   g_ptr_array_add (out, safeguard_finding_new (
                             right ? "decision-signed-off" : "decision-signed-by-another",
                             rule->citations, NULL, "who", safeguard_actors_name (actors, by),
-                            "when", when, "decision", rule->name, "holders",
+                            "when", when, "decision", name_decision (self), "holders",
                             safeguard_actors_name (actors, right ? by : rule->sign_off), NULL));
 }
 
@@ -167,9 +175,10 @@ add_sign_off (SafeguardVoteRuling *self, GPtrArray *out)
       add_signature (self, event, out);
     }
   if (rule->sign_off != NULL && !signed_off && self->outcome == SAFEGUARD_VOTE_OUTCOME_CARRIED)
-    g_ptr_array_add (out, safeguard_finding_new (
-                              "sign-off-needed", rule->citations, NULL, "decision", rule->name,
-                              "who", safeguard_actors_name (actors, rule->sign_off), NULL));
+    g_ptr_array_add (out,
+                     safeguard_finding_new ("sign-off-needed", rule->citations, NULL, "decision",
+                                            name_decision (self), "who",
+                                            safeguard_actors_name (actors, rule->sign_off), NULL));
 }
 
 /* What has to be done whatever the vote: partners confer, and the duty stays whose it is. */
@@ -213,15 +222,18 @@ may_be_lost (SafeguardVoteRuling *self)
 }
 
 /* A vote under the general rule may be about notifying, in words that were not recognised. One with
- * no words of its own could be about anything. */
+ * no words of its own could be about anything. So could a lost one, unless it names a document. */
 static void
 add_notifying_reminder (SafeguardVoteRuling *self, GPtrArray *out)
 {
   const SafeguardVote *vote = self->vote;
 
-  if (vote->rule != vote->governance->other_votes
-      || (vote->unlisted != NULL && !vote->item_may_be_case && !may_be_lost (self)
-          && !safeguard_motion_may_be_case (vote->governance, vote->unlisted)))
+  if (vote->rule != vote->governance->other_votes)
+    return;
+  if (vote->unlisted != NULL && !vote->item_may_be_case
+      && !safeguard_motion_may_be_case (vote->governance, vote->unlisted)
+      && (!may_be_lost (self)
+          || safeguard_motion_has_word (vote->governance, "documents", vote->unlisted)))
     return;
   g_ptr_array_add (out,
                    safeguard_finding_new ("council-decides-notifying", NULL, NULL, "duty",
@@ -240,7 +252,7 @@ safeguard_vote_ruling_add_findings (SafeguardRuling *ruling, GPtrArray *out)
     add_outcome (self, out);
   else if (safeguard_vote_get_quorum_doubt (self->vote) == NULL)
     g_ptr_array_add (out, safeguard_finding_new ("vote-attendance-unconfirmed", NULL, NULL,
-                                                 "decision", self->vote->rule->name, NULL));
+                                                 "decision", name_decision (self), NULL));
   add_quorum (self, out);
   if (self->vote->unlisted != NULL && !safeguard_vote_has_no_rule (self->vote))
     g_ptr_array_add (out, safeguard_finding_new ("decision-not-listed", NULL, NULL, "decision",

@@ -4,6 +4,7 @@
 #include "safeguard-gap-private.h"
 #include "safeguard-json-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-meeting-private.h"
 #include "safeguard-nick-private.h"
 #include "safeguard-ruling-findings-private.h"
 #include "safeguard-unreadable-events-private.h"
@@ -283,6 +284,85 @@ outcome_of (const SafeguardVote *vote, const SafeguardFacts *facts, int *row)
     }
 }
 
+/* (transfer full) */
+static SafeguardFacts *
+count_ballots (const SafeguardVote *vote)
+{
+  SafeguardFacts *facts = safeguard_facts_new (vote->rule->decision->vocabulary);
+
+  for (guint i = 0; i < vote->entries->len; i++)
+    {
+      const SafeguardVoterEntry *entry = g_ptr_array_index (vote->entries, i);
+
+      if (entry->place >= 0 && entry->ballot != 0)
+        safeguard_facts_set_choice (facts, (guint)entry->place, (guint)entry->ballot - 1, NULL);
+    }
+  leave_out_conflicts (vote, facts);
+
+  return facts;
+}
+
+/* Whether the vote failed at a meeting only for want of its absent voters. If the meeting was
+ * quorate, an area's own rule about absence has the last word. */
+static gboolean
+has_failed_through_absence (const SafeguardVoteRuling *self)
+{
+  const SafeguardVote *vote = self->vote;
+  gboolean has_absentee = FALSE;
+
+  if (vote->body == NULL || self->row == SAFEGUARD_NO_ROW
+      || self->counted == SAFEGUARD_VOTE_OUTCOME_CARRIED
+      || safeguard_vote_rule_is_to_notify (vote->rule))
+    return FALSE;
+  for (guint i = 0; i < vote->entries->len; i++)
+    {
+      const SafeguardVoterEntry *entry = g_ptr_array_index (vote->entries, i);
+
+      if (entry->place < 0 || safeguard_vote_stands_aside (vote, entry))
+        continue;
+      if (entry->ballot == SAFEGUARD_BALLOT_NO || entry->ballot == SAFEGUARD_BALLOT_ABSTAIN)
+        return FALSE;
+      has_absentee |= entry->ballot == SAFEGUARD_BALLOT_ABSENT;
+    }
+
+  gboolean may_lack_quorum = vote->quorate == SAFEGUARD_QUORATE_NO
+                             || vote->quorate == SAFEGUARD_QUORATE_CHAIR_DECIDES
+                             || vote->quorate == SAFEGUARD_QUORATE_UNDETERMINED;
+
+  return has_absentee
+         && (may_lack_quorum
+             || safeguard_citations_are_of_model (
+                 safeguard_decision_get_citations (vote->rule->decision, self->row)));
+}
+
+/* Absence is not dissent, so this counts the vote as it would be if the absent voters agreed. */
+static void
+wait_for_absent (SafeguardVoteRuling *self)
+{
+  g_autoptr (SafeguardVote) agreed = safeguard_vote_copy (self->vote);
+  gboolean has_yes = FALSE;
+  int row;
+
+  for (guint i = 0; i < agreed->entries->len; i++)
+    {
+      SafeguardVoterEntry *entry = g_ptr_array_index (agreed->entries, i);
+
+      has_yes |= entry->place >= 0 && entry->ballot == SAFEGUARD_BALLOT_YES;
+      if (entry->ballot == SAFEGUARD_BALLOT_ABSENT && !safeguard_vote_stands_aside (agreed, entry))
+        entry->ballot = SAFEGUARD_BALLOT_YES;
+    }
+
+  g_autoptr (SafeguardFacts) facts = count_ballots (agreed);
+  SafeguardVoteOutcome outcome = outcome_of (agreed, facts, &row);
+
+  self->awaits_absent = has_yes && outcome == SAFEGUARD_VOTE_OUTCOME_CARRIED;
+  if (!self->awaits_absent && outcome != SAFEGUARD_VOTE_OUTCOME_UNDETERMINED)
+    return;
+  self->outcome = SAFEGUARD_VOTE_OUTCOME_UNDETERMINED;
+  self->counted = outcome;
+  self->row = row;
+}
+
 /* Whether @vote is still carried if those who are not recorded as attending were absent. */
 static gboolean
 is_carried_by_attendees (const SafeguardVote *vote)
@@ -312,7 +392,6 @@ SafeguardVoteRuling *
 safeguard_vote_ruling_new (SafeguardVote *vote)
 {
   SafeguardVoteRuling *self = g_object_new (SAFEGUARD_TYPE_VOTE_RULING, NULL);
-  const SafeguardDecision *decision = vote->rule->decision;
 
   safeguard_ruling_set_up (SAFEGUARD_RULING (self), vote->governance->layers,
                            SAFEGUARD_MOMENT_NONE);
@@ -320,19 +399,12 @@ safeguard_vote_ruling_new (SafeguardVote *vote)
   safeguard_ruling_check_unreadable (self, vote);
   SAFEGUARD_RULING (self)->places = g_new0 (char *, 2);
   SAFEGUARD_RULING (self)->places[0] = g_strconcat ("governance/votes/", vote->rule->id, NULL);
-  self->facts = safeguard_facts_new (decision->vocabulary);
-  for (guint i = 0; i < vote->entries->len; i++)
-    {
-      const SafeguardVoterEntry *entry = g_ptr_array_index (vote->entries, i);
-
-      if (entry->place >= 0 && entry->ballot != 0)
-        safeguard_facts_set_choice (self->facts, (guint)entry->place, (guint)entry->ballot - 1,
-                                    NULL);
-    }
-  leave_out_conflicts (vote, self->facts);
+  self->facts = count_ballots (vote);
   self->outcome = self->counted = outcome_of (vote, self->facts, &self->row);
-  if (self->counted == SAFEGUARD_VOTE_OUTCOME_CARRIED
-      && (safeguard_vote_get_quorum_doubt (vote) != NULL || !is_carried_by_attendees (vote)))
+  if (has_failed_through_absence (self))
+    wait_for_absent (self);
+  else if (self->counted == SAFEGUARD_VOTE_OUTCOME_CARRIED
+           && (safeguard_vote_get_quorum_doubt (vote) != NULL || !is_carried_by_attendees (vote)))
     self->outcome = SAFEGUARD_VOTE_OUTCOME_UNDETERMINED;
 
   return self;
@@ -346,7 +418,8 @@ safeguard_vote_ruling_new (SafeguardVote *vote)
  *
  * Gets what follows from the vote. A vote on the record of a meeting is only carried if the meeting
  * is known to have been quorate for it, and the votes of those who attended are enough. Otherwise
- * it is %SAFEGUARD_VOTE_OUTCOME_UNDETERMINED, and the first finding says why.
+ * it is %SAFEGUARD_VOTE_OUTCOME_UNDETERMINED, and the first finding says why. It is carried once
+ * the record shows that it was confirmed.
  *
  * Returns: the outcome
  *
@@ -407,7 +480,7 @@ safeguard_vote_ruling_get_pivotal (SafeguardVoteRuling *self)
     {
       const SafeguardVoterEntry *entry = g_ptr_array_index (self->vote->entries, i);
 
-      if (is_pivotal (self, entry))
+      if (!self->awaits_absent && is_pivotal (self, entry))
         g_strv_builder_add (ids, entry->voter);
     }
 

@@ -243,24 +243,30 @@ set_headline (SafeguardVoteRuling *self, const char *outcome, SafeguardSummaryPa
   out->headline = g_string_free (text, FALSE);
 }
 
-static void
-tell_outcome (SafeguardVoteRuling *self, SafeguardSummaryParts *out)
+/* (transfer full) */
+static char *
+describe_outcome (SafeguardVoteRuling *self)
 {
+  const char *about = self->vote->rule->about;
   const char *doubt = safeguard_vote_get_quorum_doubt (self->vote);
-  g_autofree char *outcome
-      = self->outcome != self->counted
-            ? g_strconcat (
-                  self->vote->rule->about, " is not confirmed, because ",
-                  doubt != NULL
-                      ? doubt
-                      : "it depends on the vote of someone who is not recorded as attending",
-                  NULL)
-            : g_strconcat (self->vote->rule->about,
-                           self->outcome == SAFEGUARD_VOTE_OUTCOME_CARRIED ? " is agreed"
-                                                                           : " is not agreed",
-                           NULL);
 
-  set_headline (self, outcome, out);
+  if (self->confirmed != 0 || self->rejected != 0)
+    {
+      g_autofree char *date = safeguard_day_number_to_text (MAX (self->confirmed, self->rejected));
+
+      return g_strdup_printf ("%s was %s later, on %s", about,
+                              self->confirmed != 0 ? "confirmed" : "rejected", date);
+    }
+  if (self->outcome == self->counted)
+    return g_strconcat (
+        about, self->outcome == SAFEGUARD_VOTE_OUTCOME_CARRIED ? " is agreed" : " is not agreed",
+        NULL);
+  if (doubt == NULL)
+    doubt = self->awaits_absent
+                ? "it needs the agreement of a partner who was absent"
+                : "it depends on the vote of someone who is not recorded as attending";
+
+  return g_strconcat (about, " is not confirmed, because ", doubt, NULL);
 }
 
 /* The vote may have been on a listed decision, in words that were not recognised. */
@@ -338,17 +344,22 @@ safeguard_vote_note_not_attending (SafeguardGovernance *governance,
 static void
 add_quorum (SafeguardVoteRuling *self, gboolean is_notifying, SafeguardSummaryParts *out)
 {
-  gboolean is_inquorate = safeguard_vote_is_inquorate (self->vote);
-
-  if (safeguard_vote_get_quorum_doubt (self->vote) == NULL || self->is_followed_up)
+  if (self->is_followed_up || self->confirmed != 0 || self->rejected != 0)
     return;
-  if (is_notifying)
+  if (safeguard_vote_get_quorum_doubt (self->vote) == NULL)
+    {
+      if (self->awaits_absent)
+        add_step (out, SAFEGUARD_VOTE_STEP_CONFIRM,
+                  "Confirm the decision at a meeting that every partner attends.", NULL);
+    }
+  else if (is_notifying)
     safeguard_summary_add_notice (
         out, "Do not wait for a quorate meeting before notifying. The due date does not change.");
   else if (self->outcome != self->counted)
     add_step (out, SAFEGUARD_VOTE_STEP_CONFIRM,
-              is_inquorate ? "Confirm the decision at a quorate meeting."
-                           : "Check the quorum before you act on the vote.",
+              self->vote->quorate == SAFEGUARD_QUORATE_NO
+                  ? "Confirm the decision at a quorate meeting."
+                  : "Check the quorum before you act on the vote.",
               NULL);
 }
 
@@ -417,7 +428,10 @@ safeguard_vote_ruling_summarise (SafeguardRuling *ruling, SafeguardSummaryParts 
     }
   if (is_notifying || rule->about == NULL || self->row == SAFEGUARD_NO_ROW)
     return;
-  tell_outcome (self, out);
+
+  g_autofree char *outcome = describe_outcome (self);
+
+  set_headline (self, outcome, out);
   if (safeguard_ruling_find_own_finding (SAFEGUARD_RULING (self), "sign-off-needed") != NULL)
     add_step_for (self, SAFEGUARD_VOTE_SIGNED_OFF, "Ask ", rule->sign_off, " to sign it off.", out);
 }

@@ -153,7 +153,8 @@ safeguard_motion_may_be_case (const SafeguardGovernance *governance, const char 
 
   return has_initials (text)
          || (safeguard_motion_has_word (governance, "harms", text)
-             && !safeguard_motion_has_word (governance, "documents", text));
+             && !safeguard_motion_has_word (governance, "documents", text)
+             && !safeguard_motion_has_word (governance, "projects", text));
 }
 
 gboolean

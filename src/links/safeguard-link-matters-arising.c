@@ -296,6 +296,10 @@ peek_decisions (SafeguardLinkedRecord *record)
                                              (GDestroyNotify)g_ptr_array_unref);
   SAFEGUARD_ARRAY_FOREACH (SafeguardMeetingDecision, one, self->all)
     {
+      /* Its missing votes may yet show that it was agreed. */
+      self->n_waiting += one->vote != NULL && one->lacks_quorum && one->settled == 0
+                         && !one->vote->vote->is_replaced
+                         && one->vote->counted == SAFEGUARD_VOTE_OUTCOME_UNDETERMINED;
       if (!one->is_agreed)
         continue;
       g_ptr_array_add (self->agreed, one);

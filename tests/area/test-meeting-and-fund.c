@@ -545,7 +545,7 @@ fill_in (SafeguardNextStep *step, gboolean all_fields)
                                    0));
       else if (g_str_equal (name->data, "time"))
         g_string_append (line, "08:30");
-      else if (g_str_equal (name->data, "completed-on"))
+      else if (g_str_equal (name->data, "completed-on") || g_str_equal (name->data, "held-on"))
         g_string_append (line, "2026-10-01");
       else if (g_str_equal (name->data, "spend-by") || g_str_equal (name->data, "due")
                || g_str_equal (name->data, "date"))

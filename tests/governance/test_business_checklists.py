@@ -36,14 +36,14 @@ class Meeting(unittest.TestCase):
         record.add('attended', at='2026-11-10', person='p3', agency='police')
         self.assertEqual((items(record)['quorum'].state, record.evaluate().status), ('not-needed', 'closed'))
 
-    def test_the_step_for_the_quorum_does_not_cover_a_later_vote(self):
+    def test_the_step_for_the_quorum_confirms_no_vote(self):
         record = meeting_of(PARTNERS[:2])
         vote = dict(at='2026-11-10', decision='commission-local-review', council='yes', health='yes', police='yes')
         record.add('vote', id='v1', **vote)
         record.add('step-done', step='quorum')
-        self.assertEqual(steps(record), [])
+        self.assertEqual(steps(record), ['confirm-decision/v1'])
         record.add('vote', id='v2', **vote)
-        self.assertEqual(steps(record), ['confirm-decision/v2'])
+        self.assertEqual(steps(record), ['confirm-decision/v1', 'confirm-decision/v2'])
 
     def test_each_vote_to_notify_stays_open_until_it_is_done(self):
         record = meeting_of(PARTNERS)

@@ -125,7 +125,8 @@ class MattersArising(unittest.TestCase):
                 (PARTNERS[:2], 'yes', 'due', 'open'):
             record = hold('M1', '2026-06-09', *roles)
             record.add('vote', at='2026-06-09', decision='approve-budget', council='yes', health='yes', police=police)
-            record.add('step-done', step=open_steps(record)[0])
+            for _ in range(1 if roles == PARTNERS else 2):  # Without a quorum, the vote then has its own task.
+                record.add('step-done', step=open_steps(record)[0])
             result = record.evaluate()
             self.assertEqual([item.state for item in result.checklist if item.act == 'signed-off'], [state])
             self.assertEqual(result.status, status)

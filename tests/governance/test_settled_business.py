@@ -114,7 +114,7 @@ class LaterVotes(unittest.TestCase):
                 self.assertEqual(log(inquorate(what=what, item=item), vote(AGAINST, what=what, item=later)), [outcome])
 
     def test_an_unfinished_vote_is_settled_too(self):
-        first = vote({'local_authority': 'yes', 'health': 'yes'}, TWO, id='M1', day='2026-12-08')
+        first = vote({'local_authority': 'yes'}, TWO, id='M1', day='2026-12-08')
         self.assertEqual(len(tasks(first)), 2)
         first.update_from(vote(AGREED))
         self.assertEqual(tasks(first), [])

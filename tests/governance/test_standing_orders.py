@@ -106,7 +106,8 @@ class Quorum(unittest.TestCase):
         for type, fields, is_due in (('item', {'item': 'Updates'}, True),
                                      ('discussion', {'what': 'The data was noted'}, False),
                                      ('decision-confirmed', {'meeting': 'M0'}, False),
-                                     ('vote', {'decision': 'approve-budget', **AGREED, 'police': 'absent'}, False),
+                                     ('vote', {'decision': 'approve-budget', **AGREED, 'police': 'absent'}, True),
+                                     ('vote', {'decision': 'approve-budget', **SPLIT, 'police': 'absent'}, False),
                                      ('vote', {'decision': 'commission-local-review', **lost}, True),
                                      ('vote', {'decision': 'notify-serious-incident', **SPLIT}, True)):
             record = hold(TWO)

@@ -171,7 +171,7 @@ EVENTS: list[tuple[str, dict[str, str]]] = [
       'integer': 'pence'}),
     ('decided', {'text': 'by case decision reason', 'any': 'currency digest generated outcome source'}),
     ('decision discussion', {'text': 'item what'}),
-    ('decision-confirmed', {'text': 'meeting what'}),
+    ('decision-confirmed', {'text': 'meeting what', 'date': 'held-on'}),
     ('delegated substitute-named', {'text': 'person post', 'any': 'seat', 'date': 'until'}),
     ('delegation-ended stood-down', {'text': 'person post', 'any': 'seat'}),
     ('due', {'any': 'currency digest generated outcome pounds source', 'text': 'from year', 'integer': 'pence'}),

@@ -12,6 +12,8 @@
 #include "safeguard-vote-private.h"
 #include "safeguard-vote-steps-private.h"
 
+#define OWN_QUORUM_MET "The partnership's own quorum was met."
+
 SafeguardChecklistItem *
 safeguard_meeting_add_step (SafeguardPlan *plan,
                             const char *step,
@@ -195,8 +197,8 @@ find_attendance (SafeguardResult *result,
   return NULL;
 }
 
-/* The question about a substitute has its own id, and takes no tick. A tick for the quorum still
- * settles it, because the decisions have then been confirmed. */
+/* The question about a substitute has its own id, and takes no tick. A tick for the quorum ends
+ * it, and each decision then has its own step. */
 static void
 add_quorum_steps (SafeguardPlan *plan, SafeguardMeetingRuling *ruling, SafeguardItemParts quorum)
 {
@@ -221,6 +223,26 @@ add_quorum_steps (SafeguardPlan *plan, SafeguardMeetingRuling *ruling, Safeguard
   safeguard_meeting_add_step (plan, authority.id, NULL, NULL, authority);
 }
 
+/* A suggested quorum gives way to the partnership's own, which only they can check. */
+static void
+add_own_quorum (SafeguardPlan *plan, SafeguardMeetingRuling *ruling, gboolean is_missed)
+{
+  SafeguardEvent *met = safeguard_meeting_find_own_quorum (plan->result);
+  g_autoptr (GHashTable) done = safeguard_step_done_index (plan->result);
+
+  if (met != NULL)
+    safeguard_summary_add_notice (&plan->answer, OWN_QUORUM_MET);
+  else if (!is_missed || ruling->answer.answer != SAFEGUARD_QUORATE_NO
+           || !safeguard_meeting_is_suggested (ruling->meeting)
+           || g_hash_table_contains (done, SAFEGUARD_MEETING_STEP_QUORUM))
+    return;
+  safeguard_meeting_add_step (plan, SAFEGUARD_MEETING_STEP_OWN_QUORUM, NULL, met,
+                              (SafeguardItemParts){.id = SAFEGUARD_MEETING_STEP_OWN_QUORUM,
+                                                   .act = SAFEGUARD_EVENT_STEP_DONE,
+                                                   .section = "Meeting",
+                                                   .state = SAFEGUARD_ITEM_STATE_LATER});
+}
+
 static void
 add_quorum (SafeguardPlan *plan, SafeguardMeetingRuling *ruling, DecisionCounts decisions)
 {
@@ -239,7 +261,9 @@ add_quorum (SafeguardPlan *plan, SafeguardMeetingRuling *ruling, DecisionCounts 
   if (ruling->answer.row != SAFEGUARD_NO_ROW)
     parts.citations
         = safeguard_decision_get_citations (ruling->meeting->body->quorum, ruling->answer.row);
-  if (was_quorate_for_business (plan, ruling, decisions))
+  if (safeguard_meeting_find_own_quorum (plan->result) != NULL)
+    parts.ended_because = OWN_QUORUM_MET;
+  else if (was_quorate_for_business (plan, ruling, decisions))
     parts.ended_because = "The meeting was quorate for every recorded item and vote.";
   else if (ruling->answer.answer == SAFEGUARD_QUORATE_NO && ruling->is_whole
            && decided_nothing (plan->result))
@@ -258,6 +282,7 @@ add_quorum (SafeguardPlan *plan, SafeguardMeetingRuling *ruling, DecisionCounts 
   else if (ruling->answer.answer == SAFEGUARD_QUORATE_YES)
     parts.ended_because = "The meeting was quorate.";
   add_quorum_steps (plan, ruling, parts);
+  add_own_quorum (plan, ruling, parts.state == SAFEGUARD_ITEM_STATE_DUE);
 }
 
 static void

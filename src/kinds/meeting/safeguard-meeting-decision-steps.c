@@ -11,6 +11,7 @@
 #include "safeguard-vote-steps-private.h"
 
 #define STEP_MISSING_VOTE "missing-vote"
+#define STEP_NO_QUORUM "no-quorum"
 #define COVERED "The step for the meeting's quorum covers this decision."
 #define SETTLED "A later vote settled this decision."
 #define UNAFFECTED "The attendance does not change the outcome."
@@ -24,7 +25,6 @@ typedef struct
   SafeguardEvent *event;
   guint number; /* from 1, or 0 if there is only one motion */
   gboolean has_headline;
-  gboolean is_after_quorum_step; /* it was entered after that step was marked as done */
   gboolean is_confirmed, is_settled;
   GHashTable *done; /* the steps that are marked as done */
 } Vote;
@@ -188,7 +188,8 @@ is_covered_by_quorum_step (const Vote *self)
   if (quorate == SAFEGUARD_QUORATE_UNDETERMINED)
     return waits_for_authority (self->plan->result, self->done);
 
-  return quorate == SAFEGUARD_QUORATE_NO && !self->is_after_quorum_step && meeting != NULL
+  return quorate == SAFEGUARD_QUORATE_NO
+         && !g_hash_table_contains (self->done, SAFEGUARD_MEETING_STEP_QUORUM) && meeting != NULL
          && meeting->answer.answer == SAFEGUARD_QUORATE_NO;
 }
 
@@ -217,19 +218,38 @@ ask_for_time (SafeguardItemParts *confirmation, const char *untimed)
   return question;
 }
 
+/* The same instruction as for a decision. NULL unless the vote had no quorum. (transfer full) */
+static char *
+word_confirmation (const Vote *self)
+{
+  const SafeguardVote *vote = self->ruling->vote;
+  const char *subject = safeguard_vote_get_subject (vote, self->event);
+
+  if (vote->quorate != SAFEGUARD_QUORATE_NO)
+    return NULL;
+
+  g_autofree char *line
+      = safeguard_actions_make_line (subject != NULL ? subject : vote->rule->name);
+
+  return safeguard_plan_word_step (self->plan, STEP_NO_QUORUM, "do",
+                                   (const char *[]){"{decision}", line, NULL});
+}
+
 /* @step is NULL unless the quorum leaves the vote in doubt. */
 static void
 add_confirmation (const Vote *self, const SafeguardSummaryStep *step)
 {
   gboolean is_in_doubt = self->ruling->outcome != self->ruling->counted;
-  gboolean is_covered = is_in_doubt && is_covered_by_quorum_step (self);
+  gboolean is_covered = self->is_confirmed || (is_in_doubt && is_covered_by_quorum_step (self));
   const char *untimed = safeguard_meeting_find_untimed (self->plan->result, self->event);
   g_autofree char *ask_time
       = untimed != NULL
             ? safeguard_plan_word_step (self->plan, SAFEGUARD_MEETING_STEP_TIME, "do-vote", NULL)
             : NULL;
-  const char *check
-      = step != NULL ? step->act : "Check who was present before you act on the vote.";
+  g_autofree char *named = word_confirmation (self);
+  const char *check = named != NULL  ? named
+                      : step != NULL ? step->act
+                                     : "Check who was present before you act on the vote.";
   SafeguardItemParts parts = {.to_do_label = ask_time != NULL ? ask_time : check,
                               .state = is_in_doubt && !is_covered ? SAFEGUARD_ITEM_STATE_DUE
                                                                   : SAFEGUARD_ITEM_STATE_NOT_NEEDED,
@@ -403,10 +423,14 @@ add_decision (SafeguardPlan *plan, const SafeguardMeetingDecision *decision, GHa
   g_autofree char *line = safeguard_actions_make_line (decision->what);
   const char *const values[] = {"{decision}", line, NULL};
   const char *untimed = safeguard_meeting_find_untimed (plan->result, decision->event);
+  gboolean is_covered = is_unknown ? waits_for_authority (plan->result, done)
+                                   : !g_hash_table_contains (done, SAFEGUARD_MEETING_STEP_QUORUM);
   gboolean is_due
-      = is_unknown && decision->settled == 0 && !waits_for_authority (plan->result, done);
-  g_autofree char *to_do = safeguard_plan_word_step (
-      plan, untimed != NULL ? SAFEGUARD_MEETING_STEP_TIME : "unknown-quorum", "do", values);
+      = decision->is_in_doubt && decision->confirmed == 0 && decision->settled == 0 && !is_covered;
+  const char *wording = untimed != NULL ? SAFEGUARD_MEETING_STEP_TIME
+                        : is_unknown    ? "unknown-quorum"
+                                        : STEP_NO_QUORUM;
+  g_autofree char *to_do = safeguard_plan_word_step (plan, wording, "do", values);
   SafeguardItemParts parts
       = {.id = id,
          .section = "Decisions",
@@ -460,7 +484,6 @@ safeguard_meeting_propose_decisions (SafeguardPlan *plan, SafeguardRuling *lead,
                           .event = one->event,
                           .number = is_numbered ? ++n : 0,
                           .has_headline = SAFEGUARD_RULING (one->vote) == lead,
-                          .is_after_quorum_step = one->is_after_quorum_step,
                           .is_confirmed = one->confirmed != 0,
                           .is_settled = one->settled != 0,
                           .done = done});

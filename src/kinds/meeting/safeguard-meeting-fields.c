@@ -155,6 +155,8 @@ describe_confirmation (const char *type)
 
   safeguard_fields_add_text (fields, "what", "Which decision?")->description
       = g_strdup ("Use the words in the earlier minutes. Leave this empty to confirm all of them.");
+  safeguard_fields_add (fields, SAFEGUARD_FIELD_HELD_ON, "When was the earlier meeting?",
+                        SAFEGUARD_FIELD_DATE);
 
   return fields;
 }

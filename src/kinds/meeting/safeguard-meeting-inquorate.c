@@ -146,6 +146,26 @@ safeguard_meeting_decision_awaits_quorum (const SafeguardMeetingDecision *self)
   return self->lacks_quorum || self->is_in_doubt;
 }
 
+void
+safeguard_meeting_settle_votes (SafeguardResult *result)
+{
+  g_autoptr (GArray) all = safeguard_meeting_list_decisions (result);
+
+  for (guint i = 0; i < all->len; i++)
+    {
+      const SafeguardMeetingDecision *one = &g_array_index (all, SafeguardMeetingDecision, i);
+
+      if (one->vote == NULL || !one->is_agreed || !one->is_in_doubt
+          || safeguard_vote_rule_is_to_notify (one->vote->vote->rule))
+        continue;
+      one->vote->confirmed = one->confirmed;
+      one->vote->rejected = one->is_rejected ? one->settled : 0;
+      /* After a later vote, only that one counts as carried. */
+      if (one->confirmed != 0 && one->settled == 0)
+        one->vote->outcome = SAFEGUARD_VOTE_OUTCOME_CARRIED;
+    }
+}
+
 /* The id of the matter's own voting rule, or otherwise the clerk's words. */
 static const char *
 name_motion (const SafeguardMeetingDecision *self, SafeguardGovernance *governance)

@@ -3,6 +3,7 @@
 #include "safeguard-meeting-internal.h"
 
 #include "area/safeguard-area-event-private.h"
+#include "area/safeguard-area-private.h"
 #include "safeguard-actors-partners-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-listing-private.h"
@@ -274,7 +275,16 @@ read_later_vote (SafeguardMeetingDecision *self, GHashTable *done, gboolean is_c
     safeguard_meeting_decision_settle (self, safeguard_event_peek_moment (event)->day, is_carried);
 }
 
-/* @done has the steps that are marked as done. @order is NULL unless the quorum's is one. */
+/* A tick for the quorum confirms nothing, unless it was copied from the meeting that confirmed. */
+static SafeguardEvent *
+find_copied_confirmation (GHashTable *done)
+{
+  SafeguardEvent *tick = g_hash_table_lookup (done, SAFEGUARD_MEETING_STEP_QUORUM);
+
+  return tick != NULL && safeguard_event_id_is_copy (safeguard_event_get_id (tick)) ? tick : NULL;
+}
+
+/* @done has the steps that are marked as done. @order is NULL unless such a copy is one. */
 static SafeguardMeetingDecision
 read_decision (SafeguardResult *result,
                SafeguardEvent *event,
@@ -295,7 +305,7 @@ read_decision (SafeguardResult *result,
          .is_agreed = TRUE,
          .lacks_quorum = is_inquorate,
          .is_in_doubt = is_inquorate || quorate == SAFEGUARD_QUORATE_UNDETERMINED};
-  SafeguardEvent *quorum_done = g_hash_table_lookup (done, SAFEGUARD_MEETING_STEP_QUORUM);
+  SafeguardEvent *copy = find_copied_confirmation (done);
 
   if (vote != NULL)
     {
@@ -306,14 +316,12 @@ read_decision (SafeguardResult *result,
       self.is_referred = g_hash_table_contains (done, referral);
       self.what = subject != NULL ? subject : vote->vote->rule->name;
       self.is_agreed = vote->counted == SAFEGUARD_VOTE_OUTCOME_CARRIED && !vote->vote->is_replaced;
-      self.is_in_doubt = vote->outcome != vote->counted;
-      self.is_after_quorum_step
-          = order != NULL
-            && safeguard_entry_order_find (order, event, NULL).number
-                   > safeguard_entry_order_find (order, quorum_done, NULL).number;
+      self.is_in_doubt = vote->outcome != vote->counted || vote->confirmed != 0;
     }
-  if (confirmation == NULL && is_inquorate && !self.is_after_quorum_step)
-    confirmation = quorum_done;
+  if (confirmation == NULL && is_inquorate && copy != NULL
+      && safeguard_entry_order_find (order, event, NULL).number
+             < safeguard_entry_order_find (order, copy, NULL).number)
+    confirmation = copy;
   if (confirmation != NULL && self.is_agreed && self.is_in_doubt)
     self.confirmed = safeguard_event_peek_moment (confirmation)->day;
 
@@ -363,7 +371,7 @@ safeguard_meeting_list_decisions (SafeguardResult *result)
   g_autoptr (GPtrArray) events = safeguard_history_sort_events (result->context.history);
   g_autoptr (GHashTable) done = safeguard_step_done_index (result);
   GArray *all = g_array_new (FALSE, FALSE, sizeof (SafeguardMeetingDecision));
-  SafeguardEntryOrder *order = g_hash_table_contains (done, SAFEGUARD_MEETING_STEP_QUORUM)
+  SafeguardEntryOrder *order = find_copied_confirmation (done) != NULL
                                    ? safeguard_entry_order_new (result->context.history)
                                    : NULL;
 
@@ -441,6 +449,7 @@ add_matters_arising (SafeguardResult *result, GPtrArray *out)
       {"progress", "Progress", SAFEGUARD_COLUMN_TEXT},
       {"due", "New due date", SAFEGUARD_COLUMN_DAY},
       {"date", "Date", SAFEGUARD_COLUMN_DAY, TRUE},
+      {"held_on", "Date of the earlier meeting", SAFEGUARD_COLUMN_DAY, TRUE},
       {NULL},
   };
   g_autoptr (GPtrArray) events = safeguard_history_sort_events (result->context.history);
@@ -450,7 +459,7 @@ add_matters_arising (SafeguardResult *result, GPtrArray *out)
     {
       SafeguardEvent *event = events->pdata[i];
       SafeguardMeetingEventType type = safeguard_meeting_event_get_type_of (event);
-      SafeguardDayNumber due = 0;
+      SafeguardDayNumber due = 0, held = 0;
 
       if (type != SAFEGUARD_MEETING_ACTION_REVIEWED && type != SAFEGUARD_MEETING_DECISION_CONFIRMED)
         continue;
@@ -468,6 +477,8 @@ add_matters_arising (SafeguardResult *result, GPtrArray *out)
       safeguard_listing_put_day (table,
                                  safeguard_event_read_day (event, "due", &due, NULL) ? due : 0);
       safeguard_listing_put_day (table, safeguard_event_peek_moment (event)->day);
+      safeguard_listing_put_day (
+          table, safeguard_event_read_day (event, SAFEGUARD_FIELD_HELD_ON, &held, NULL) ? held : 0);
     }
   if (table != NULL)
     g_ptr_array_add (out, table);

@@ -261,9 +261,17 @@ find_untimed (const Reader *self, SafeguardEvent *event, SafeguardSpells spells)
   return safeguard_event_get_id (found);
 }
 
+static gboolean
+met_own_quorum (const Reader *self)
+{
+  return safeguard_meeting_find_own_quorum (self->result) != NULL;
+}
+
 static SafeguardQuorate
 find_quorum (const Reader *self, SafeguardEvent *event, SafeguardSpells spells)
 {
+  if (met_own_quorum (self))
+    return SAFEGUARD_QUORATE_YES;
   if (self->sitting->run_ends[spells.first] < spells.last)
     g_hash_table_insert (safeguard_meeting_state (self->result)->unplaced,
                          (gpointer)safeguard_event_get_id (event),
@@ -279,7 +287,7 @@ find_vote_quorum (const Reader *self,
                   SafeguardEvent *event,
                   SafeguardSpells spells)
 {
-  if (!stands_aside (vote, NULL))
+  if (!stands_aside (vote, NULL) || met_own_quorum (self))
     return find_quorum (self, event, spells);
   while (spells.first > 0 && leaves_for_vote (self, spells.first, vote))
     spells.first--;
@@ -305,6 +313,58 @@ mark_not_attending (const Reader *self, SafeguardVote *vote, SafeguardSpells spe
       entry->is_not_attending
           = !safeguard_roll_represents (self->roll, entry->voter, spells.first != spells.last);
     }
+}
+
+static gboolean
+is_blank (const SafeguardVote *vote, guint place)
+{
+  for (guint i = 0; i < vote->entries->len; i++)
+    {
+      const SafeguardVoterEntry *entry = vote->entries->pdata[i];
+
+      if (entry->place == (int)place)
+        return entry->ballot == 0 && !safeguard_vote_stands_aside (vote, entry);
+    }
+
+  return TRUE;
+}
+
+/* Once everyone present has voted, a blank means absent. An attender's blank stays unknown, even if
+ * they missed an earlier vote on the motion. */
+static void
+mark_absent (const Reader *self, SafeguardVote *vote, SafeguardSpells spells)
+{
+  char **voters = vote->rule->voters;
+
+  if (safeguard_vote_rule_is_to_notify (vote->rule) || safeguard_vote_has_no_rule (vote))
+    return;
+  for (guint i = 0; i < vote->entries->len; i++)
+    {
+      SafeguardVoterEntry *entry = vote->entries->pdata[i];
+
+      if (entry->is_assumed_absent)
+        entry->ballot = 0;
+      entry->is_assumed_absent = FALSE;
+    }
+  safeguard_roll_move (self->roll, spells.first);
+  for (guint i = 0; voters[i] != NULL; i++)
+    if (is_blank (vote, i)
+        && safeguard_roll_represents (self->roll, voters[i], spells.first != spells.last))
+      return;
+  for (guint i = 0; voters[i] != NULL; i++)
+    if (is_blank (vote, i))
+      {
+        SafeguardVoterEntry *entry = safeguard_vote_ensure_voter (vote, i);
+
+        entry->ballot = SAFEGUARD_BALLOT_ABSENT;
+        entry->is_assumed_absent = entry->is_not_attending = TRUE;
+      }
+}
+
+SafeguardEvent *
+safeguard_meeting_find_own_quorum (SafeguardResult *result)
+{
+  return safeguard_meeting_state (result)->own_quorum;
 }
 
 SafeguardQuorate
@@ -508,7 +568,10 @@ add_vote (const Reader *self, SafeguardEvent *event, guint n_before, GError **er
       g_hash_table_insert (self->later, earlier, vote);
     }
   if (is_in_sitting)
-    vote->quorate = find_vote_quorum (self, vote, event, spells);
+    {
+      mark_absent (self, vote, spells);
+      vote->quorate = find_vote_quorum (self, vote, event, spells);
+    }
   else if (!is_reply && (self->meeting != NULL || self->has_attendance))
     vote->quorate = SAFEGUARD_QUORATE_UNDETERMINED;
   if (self->meeting == NULL)
@@ -566,6 +629,8 @@ read_business (Reader *self, GError **error)
     }
   add_sign_offs (self);
   add_parts (self);
+  if (self->votes->len > 0 && g_hash_table_size (self->done) > 0)
+    safeguard_meeting_settle_votes (self->result);
 
   return TRUE;
 }
@@ -612,6 +677,9 @@ safeguard_meeting_add_votes (SafeguardResult *result, GError **error)
 
   safeguard_meeting_state (result)->quorums = g_hash_table_new (g_str_hash, g_str_equal);
   safeguard_meeting_state (result)->unplaced = g_hash_table_new (g_str_hash, g_str_equal);
+  if (sitting != NULL && safeguard_meeting_is_suggested (ruling->meeting))
+    safeguard_meeting_state (result)->own_quorum
+        = g_hash_table_lookup (done, SAFEGUARD_MEETING_STEP_OWN_QUORUM);
 
   return read_business (&reader, error);
 }
