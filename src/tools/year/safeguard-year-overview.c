@@ -202,7 +202,9 @@ safeguard_year_write_overview (const SafeguardYearAsked *asked, SafeguardJson *b
   safeguard_year_add_hidden_items (asked->records, caveats);
 
   gboolean is_all_read = caveats->len == n_omissions;
+  g_autoptr (GPtrArray) omissions = g_ptr_array_new ();
 
+  g_ptr_array_extend (omissions, caveats, NULL, NULL);
   safeguard_year_report_incident_gaps (asked, caveats);
   safeguard_year_add_unclear_dates (asked, caveats);
 
@@ -232,6 +234,7 @@ safeguard_year_write_overview (const SafeguardYearAsked *asked, SafeguardJson *b
   safeguard_json_add_strings (builder, "dangers", dangers);
   safeguard_json_add_strings (builder, "alerts", alerts);
   safeguard_json_add_strings (builder, "caveats", caveats);
+  safeguard_json_add_strings (builder, "omissions", omissions);
   safeguard_json_add_strings (builder, "notices", notices);
   safeguard_json_end_object (builder);
 }

@@ -4,7 +4,7 @@ import {details, element, paragraph} from './elements.js';
 import {showErrors} from './error-summary.js';
 import {DOCX, saveBase64} from './files.js';
 import {meetingDate, openedEvent, rejection} from './meeting-forms.js';
-import {labelled} from './office/parts.js';
+import {bullets, fill, labelled} from './office/parts.js';
 import {AreaRecord, Rejected} from './records/area-record.js';
 import {fileName} from './records/parts.js';
 import {stepForm} from './records/step-form.js';
@@ -20,6 +20,7 @@ export function nextAgendaOf(view) {
     return null;
   const title = 'Prepare the next agenda';
   const others = element('input', {class: 'govuk-file-upload', id: 'agenda-records', type: 'file', accept: '.json', multiple: true});
+  const outcome = element('div', {role: 'status'});
 
   /** @param {AreaRecord} planned */
   async function save(planned) {
@@ -28,17 +29,20 @@ export function nextAgendaOf(view) {
     if (error)
       throw new Rejected({error});
     const empty = files.filter(file => file.size === 0).map(file => `Not read: ${file.name} is empty.`);
-    showErrors([...overview.dangers, ...empty, ...overview.caveats].map(text => ({text})));
+    showErrors([...overview.dangers, ...empty, ...overview.omissions].map(text => ({text})));
+    const notes = overview.caveats.filter((/** @type {string} */ one) => !overview.omissions.includes(one));
+    fill(outcome, paragraph('The agenda is saved to your downloads.'), notes.length > 0 ? bullets(notes) : null);
     saveBase64(fileName(['agenda', group], 'docx', tools), docx, DOCX);
     markSaved(view.answers, DATE);
   }
 
   const form = stepForm({
     title,
-    intro: [paragraph('The agenda lists the open actions that are due by the next meeting.'),
+    intro: [paragraph('The agenda lists any decisions to confirm, and the open actions that are due by the next meeting.'),
       labelled('Include records of earlier meetings, risks or audits (optional)', others)],
     schema: {title, required: [DATE], properties: {[DATE]: {type: 'string', format: 'date', title: 'Date of the next meeting'}}},
     button: 'Save the agenda in Word',
+    footer: outcome,
     async apply(_, fields) {
       const at = String(fields[DATE]);
       if (at.slice(0, 10) <= meetingDate(view) || at < tools.now().slice(0, 10))

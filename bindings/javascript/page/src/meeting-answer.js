@@ -3,8 +3,10 @@
 import {caveatOf, stepList, urgency} from './answer.js';
 import {dayInWords} from './days.js';
 import {element, paragraph} from './elements.js';
+import {laterMeetingForm, rowsOf, waitingDecisions} from './meeting-confirmations.js';
 import {groupForm, voteForm} from './meeting-forms.js';
-import {itemButtons, openItem} from './records/checklist.js';
+import {bullets} from './office/parts.js';
+import {isOpen, itemButtons, openItem} from './records/checklist.js';
 import {capitalised} from './records/step-fields.js';
 
 /** @typedef {import('./records/types').RecordView} RecordView */
@@ -29,6 +31,8 @@ const OUTCOME = {
   'undetermined': {words: 'Not confirmed', look: 'open'},
   'undecided': {words: 'Outcome not known', look: 'open'},
 };
+
+const QUORUM_TASKS = ['quorum', 'check-authority'];
 
 // A summary gives these findings as steps.
 const STEPS = ['sign-off-needed', 'vote-duty-stands'];
@@ -95,14 +99,17 @@ function actionCard(view) {
  * @param {Part} meeting
  */
 function quorumCard(view, meeting) {
-  const {summary, result} = view.evaluation;
+  const {summary, result, checklist} = view.evaluation;
   const headline = summary.rows.find(row => row.name === 'quorum')?.text ?? (leadingAction(view) ? meeting.summary : summary).headline;
   const ofVotes = new Set(result.votes.flatMap((/** @type {Part} */ vote) => vote.summary.notices));
   const notices = [...summary.other_notices.filter(notice => !ofVotes.has(notice)), ...meeting.summary.other_notices, ...warningsOf(meeting)];
   // Without a quorum, the summary cites the document that describes the group.
   const rule = meeting.findings[0].code === 'quorum-not-held' ? null : meeting.summary.rule;
-  return card('answer', quorumStatus(meeting), {...meeting.summary, headline, rule, safety_notices: summary.safety_notices}, notices,
-    [link('Change the group or date', '', () => view.openForm(groupForm(view)))]);
+  const steps = checklist.some(item => QUORUM_TASKS.includes(item.id) && isOpen(item)) ? meeting.summary.steps : [];
+  const ownQuorum = checklist.find(item => item.id === 'own-quorum-met' && !item.done);
+  return card('answer', quorumStatus(meeting), {...meeting.summary, headline, steps, rule, safety_notices: summary.safety_notices}, notices,
+    [ownQuorum ? link('Our own quorum was met', '', () => openItem(view, ownQuorum)) : null,
+      link('Change the group or date', '', () => view.openForm(groupForm(view)))]);
 }
 
 /**
@@ -131,6 +138,50 @@ function voteCard(view, vote, index) {
 }
 
 /**
+ * @param {string} id
+ * @param {Status} status
+ * @param {string} headline
+ * @param {string[]} lines
+ * @param {(Node | null)[]} below
+ */
+const listCard = (id, {words, look}, headline, lines, below) =>
+  element('section', {class: `sg-answer sg-answer--${look} sg-meeting-card`, 'aria-labelledby': id},
+    element('p', {class: 'sg-answer__when'}, words),
+    element('div', {class: 'sg-answer__body'}, element('h2', {class: 'sg-do govuk-body', id, tabindex: -1}, headline), bullets(lines), ...below));
+
+/**
+ * Shows this meeting's decisions that are waiting to be confirmed, or that a later meeting has settled.
+ * @param {RecordView} view
+ */
+function ownDecisionCards(view) {
+  const waiting = waitingDecisions(view.evaluation).map(row => capitalised(String(row.what)));
+  const confirmed = rowsOf(view.evaluation, 'decisions').filter(row => row.confirmed && !row.voted)
+    .map(row => `${capitalised(String(row.what))}: confirmed on ${dayInWords(String(row.confirmed), 'short')}`);
+  return [
+    waiting.length > 0 ? listCard('to-confirm', {words: 'Waiting to be confirmed', look: 'open'}, 'These decisions do not take effect yet', waiting,
+      [element('p', {class: 'govuk-body sg-screen'}, link('Add the confirmation from a later meeting', '', () => view.openForm(laterMeetingForm(view))))]) : null,
+    confirmed.length > 0 ? listCard('confirmed-later', {words: 'Confirmed', look: 'next'}, 'These decisions were confirmed later', confirmed, []) : null,
+  ];
+}
+
+/**
+ * Shows the earlier decisions that this meeting confirmed, or could not confirm.
+ * @param {RecordView} view
+ */
+function earlierDecisionCards(view) {
+  /** @param {string} status */
+  const lines = status => rowsOf(view.evaluation, 'matters-arising').filter(row => row.status === status).map(row =>
+    `${capitalised(String(row.what ?? 'All its decisions'))} (meeting ${row.meeting}${row.held_on ? `, held on ${dayInWords(String(row.held_on), 'short')}` : ''})`);
+  const [confirmed, unconfirmed] = ['confirmed', 'unconfirmed'].map(lines);
+  return [
+    confirmed.length > 0 ? listCard('confirmations', {words: 'Confirmed', look: 'next'}, 'This meeting confirmed these earlier decisions', confirmed,
+      [paragraph('To update the earlier minutes, save this record. Then open the earlier record, and select “Add the confirmation from a later meeting”.', 'sg-screen')]) : null,
+    unconfirmed.length > 0 ? listCard('failed-confirmations', {words: 'Not confirmed', look: 'today'},
+      'These earlier decisions are still waiting, because the record does not show that this meeting was quorate for them', unconfirmed, []) : null,
+  ];
+}
+
+/**
  * Returns the cards. An action or a vote with a due date comes first.
  * @param {RecordView} view
  */
@@ -139,5 +190,5 @@ export function meetingCards(view) {
   const {meeting, quorum_summary: summary, votes = []} = /** @type {object} */ (view.evaluation.result);
   const cards = votes.map((vote, index) => ({isUrgent: vote.summary.urgency !== 'next', node: voteCard(view, vote, index)}));
   return [actionCard(view), ...cards.filter(one => one.isUrgent).map(one => one.node), meeting ? quorumCard(view, {...meeting, summary}) : null,
-    ...cards.filter(one => !one.isUrgent).map(one => one.node)];
+    ...cards.filter(one => !one.isUrgent).map(one => one.node), ...ownDecisionCards(view), ...earlierDecisionCards(view)];
 }

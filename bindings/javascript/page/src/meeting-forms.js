@@ -20,6 +20,9 @@ export const openedEvent = view => view.events.find(event => event.type === 'ope
  */
 export const meetingDate = view => ((openedEvent(view) ?? view.events[0])?.at ?? view.tools.now()).slice(0, 10);
 
+/** @param {RecordView} view */
+export const hasMovements = view => view.events.some(one => one.type === 'arrived' || one.type === 'left');
+
 /** @param {string} field @param {string} message */
 export const rejection = (field, message) => new Rejected({error: {code: 'wrong-value', message, at: {path: field}}});
 
@@ -28,7 +31,7 @@ export const rejection = (field, message) => new Rejected({error: {code: 'wrong-
  * @param {RecordView} view
  * @param {import('./records/types').Value | undefined} time
  */
-async function atTime(view, time) {
+export async function atTime(view, time) {
   if (time === undefined)
     return meetingDate(view);
   const {at} = await readDay(`${typedDay(meetingDate(view))} ${time}`, view.tools, true);
@@ -40,7 +43,7 @@ async function atTime(view, time) {
 }
 
 /** @param {string} description @returns {Property} */
-const timeField = description => ({type: 'string', title: 'At what time?', description});
+export const timeField = description => ({type: 'string', title: 'At what time?', description});
 
 /**
  * Returns the changes that make an event match a form. An empty string removes a field.
@@ -133,7 +136,6 @@ export function voteForm(view, event) {
   const voters = Object.keys(properties).filter(name => !['at', 'decision', 'conflicts'].includes(name));
   const title = event ? 'Change a vote' : 'Add a vote';
   const time = event?.at.slice(11, 16);
-  const hasMovements = view.events.some(one => one.type === 'arrived' || one.type === 'left');
   return {
     title,
     schema: {title, required: ['decision', 'subject'], properties: {
@@ -145,7 +147,7 @@ export function voteForm(view, event) {
     }},
     values: {...event, ...time ? {time} : {}, ...event && !isListed(decision, event.decision) ? {decision: UNLISTED, subject: event.decision} : {}},
     askedIf: {subject: ['decision', UNLISTED]},
-    main: ['decision', 'subject', ...voters, ...hasMovements || time ? ['time'] : []],
+    main: ['decision', 'subject', ...voters, ...hasMovements(view) || time ? ['time'] : []],
     button: event ? 'Save the vote' : 'Add the vote',
     confirmation: event ? 'Changed the vote' : 'Added the vote',
     async apply(record, {subject, time: typed, ...fields}) {

@@ -205,6 +205,15 @@ export class AreaRecord {
   }
 
   /**
+   * Returns this record with whatever `source` says about it, such as that a decision was confirmed.
+   * @param {AreaRecord} source
+   */
+  async updatedFrom(source) {
+    const {revision, record_text: text} = await this.#ask('update', {source: JSON.parse(source.text), compact: true});
+    return new AreaRecord(this.#library, {...this.#opened, revision, record_text: text});
+  }
+
+  /**
    * @param {object} [options] other keys of the request `record-evaluate`
    * @returns {Promise<import('./types').Evaluation>}
    */

@@ -36,9 +36,10 @@ export function authorField(answers) {
  * @param {import('../types').Tools} tools
  * @param {string} kind
  * @param {import('../types').Answers} answers
+ * @param {string} [prefix] starts its name in place of the time
  */
-export function createRecord(tools, kind, answers) {
-  const reference = cleanText(String(answers.reference ?? '')) || defaultReference(answers, tools.now());
+export function createRecord(tools, kind, answers, prefix) {
+  const reference = cleanText(String(answers.reference ?? '')) || defaultReference(answers, tools.now(), prefix);
   return AreaRecord.create(tools, String(answers.area || 'england'), kind, reference);
 }
 
@@ -68,7 +69,7 @@ export function newRecordForm(screen, tools, answers, created) {
       return;
     }
     try {
-      created(await createRecord(tools, screen.kind, answers));
+      created(await createRecord(tools, screen.kind, answers, screen.referencePrefix));
     } catch (error) {
       if (!(error instanceof Rejected))
         throw error;

@@ -8,14 +8,15 @@ const references = new WeakMap();
  * Returns a name such as "2026-12-24-1430-3f9a0c". The ending is random, because a colleague may start a case in the same minute.
  * @param {import('../types').Answers} answers
  * @param {string} at
+ * @param {string} [prefix] replaces the date and time
  */
-export function defaultReference(answers, at) {
-  const minute = at.replace('T', '-').replace(':', '');
+export function defaultReference(answers, at, prefix) {
+  const start = prefix ?? at.replace('T', '-').replace(':', '');
   const known = references.get(answers);
-  if (known?.startsWith(minute))
+  if (known?.startsWith(start))
     return known;
-  const ending = Array.from(crypto.getRandomValues(new Uint8Array(3)), byte => byte.toString(16).padStart(2, '0')).join('');
-  const reference = `${minute}-${ending}`;
+  const ending = Array.from(crypto.getRandomValues(new Uint8Array(prefix ? 4 : 3)), byte => byte.toString(16).padStart(2, '0')).join('');
+  const reference = `${start}-${ending}`;
   references.set(answers, reference);
   return reference;
 }

@@ -4,14 +4,14 @@ import {button, details, element} from '../elements.js';
 import {nextAgendaOf} from '../meeting-agenda.js';
 import {leadingAction, meetingCards, quorumStatus} from '../meeting-answer.js';
 import {attendanceOf} from '../meeting-attendance.js';
+import {confirmationForm} from '../meeting-confirmations.js';
 import {groupForm, meetingDate, timedForm, voteForm} from '../meeting-forms.js';
 import {checklistOf} from '../records/checklist.js';
 import {saveDocument} from '../records/parts.js';
 
 /** @typedef {import('../records/types').RecordView} RecordView */
 
-const TIMED = ['item', 'arrived', 'left', 'apologies', 'decision', 'discussion', 'interest-declared', 'action-reviewed',
-  'decision-confirmed'];
+const TIMED = ['item', 'arrived', 'left', 'apologies', 'decision', 'discussion', 'interest-declared', 'action-reviewed'];
 // The cards and the attendance list show these steps.
 const SHOWN = ['opened', 'attended', 'vote', 'signed-off'];
 
@@ -33,6 +33,7 @@ function answer(view) {
     meeting && !hasAttendance(view) ? attendanceButton() : null,
     steps.some(step => step.act === 'vote') ? button('Add a vote', () => view.openForm(voteForm(view))) : null,
     meeting ? button('Add an action', () => view.openStep('action-agreed', {fixed: {at: meetingDate(view)}})) : null,
+    steps.some(step => step.act === 'decision-confirmed') ? button('Confirm an earlier decision', () => view.openForm(confirmationForm(view))) : null,
     ...view.documents.map(info => button(`Save the ${info.title.toLowerCase()} in Word`, () => view.run(() => saveDocument(view, info))))));
 }
 
@@ -66,6 +67,7 @@ export const meeting = {
   name: 'Meeting',
   intro: ['Find out whether a meeting was quorate and whether each vote passed. Then save the minutes.'],
   areaLabel: 'Which area is your partnership in?',
+  referencePrefix: 'M',
   first: groupForm,
   correction: (view, event) => event.type === 'opened' ? groupForm(view) : event.type === 'vote' ? voteForm(view, event) : null,
   sections: view => ({
