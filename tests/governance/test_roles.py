@@ -132,9 +132,11 @@ class Attendance(unittest.TestCase):
                                             ('{add: [{id: ours, per-cent: 90, of: [police, probation]}]}', 90, 90),
                                             ('{add: [{id: ours, per-cent: 90, of: [probation]}]}', 75, 90)):
             with self.subTest(minimums=minimums):
-                answer = attendance('rutland', ['probation'], door=with_rules(f'{{attendance: {{minimums: {minimums}}}}}'))
+                door = with_rules(f'{{attendance: {{minimums: {minimums}}}}}')
+                answer = attendance('rutland', ['probation'], door=door)
                 found = figures(answer)
-                self.assertEqual((found['police-delegate'], found['probation']), ((3, police, 'yes'), (1, probation, 'no')))
+                self.assertEqual(found['police-delegate'], (3, police, 'yes'))
+                self.assertEqual(found['probation'], (1, probation, 'no'))
                 self.assertNotIn('suggested', answer['summary']['headline'])
 
 
