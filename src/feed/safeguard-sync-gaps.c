@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Reads and checks a source's statement of what it does not record. */
+/* Reads, checks and weighs a source's statement of what it does not record. */
 #include "safeguard-feed-internal.h"
 
 #include <string.h>
@@ -145,4 +145,50 @@ safeguard_sync_read_gaps (SafeguardSync *self,
   self->held = *excepted != '\0' ? g_steal_pointer (&excepted) : NULL;
 
   return TRUE;
+}
+
+/* A source may well not record the end of a deadline, so only urgent work makes the change wait. */
+void
+safeguard_sync_weigh_gaps (SafeguardSync *self)
+{
+  if (self->not_held == NULL || *self->not_held == '\0'
+      || SAFEGUARD_RECORD (self->record)->events->len == 0)
+    return;
+
+  SafeguardSync unchanged = *self;
+
+  unchanged.not_held = NULL;
+
+  g_autoptr (SafeguardResult) before = safeguard_sync_evaluate_listed (&unchanged, self->ordered);
+  g_autoptr (SafeguardResult) after = safeguard_sync_evaluate_listed (self, self->ordered);
+
+  if (before == NULL || after == NULL)
+    return;
+
+  g_auto (SafeguardLostProtection) lost
+      = safeguard_lost_protection_find_with (&self->types, before, after);
+  g_autoptr (GHashTable) by_id = safeguard_sync_index_rows (self->ordered);
+  g_autoptr (GPtrArray) starts = g_ptr_array_new ();
+  gboolean waits = FALSE;
+
+  for (guint i = 0; i < lost.tasks->len; i++)
+    {
+      const SafeguardItemParts *item = lost.tasks->pdata[i];
+      SafeguardSyncRow *row
+          = item->started_by != NULL ? g_hash_table_lookup (by_id, item->started_by) : NULL;
+
+      if (row == NULL || row->logged == NULL || item->urgency < SAFEGUARD_URGENCY_TODAY)
+        continue;
+      g_ptr_array_add (starts, row);
+      row->keeps_gaps = !self->accepts_all && !g_hash_table_contains (self->accepted, row->id);
+      waits |= row->keeps_gaps;
+    }
+  if (waits)
+    {
+      g_clear_pointer (&self->not_held, g_free);
+      g_clear_pointer (&self->held, g_free);
+      return;
+    }
+  SAFEGUARD_SYNC_FOREACH (row, starts)
+    row->loss = MAX (row->loss, SAFEGUARD_LOSS_OF_PROTECTION);
 }
