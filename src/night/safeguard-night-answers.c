@@ -78,6 +78,23 @@ evaluate (const SafeguardNight *self, SafeguardAreaRecord *record, GError **erro
   return safeguard_area_record_evaluate_now (record, self->now, G_MAXINT64, error);
 }
 
+/* An inferred event can start work too, but it is not a row. (transfer full) */
+static GStrv
+list_protecting (SafeguardAreaRecord *record, SafeguardResult *result)
+{
+  GStrv rows = safeguard_protection_list_rows (result);
+  guint n = 0;
+
+  for (char **row = rows; *row != NULL; row++)
+    if (safeguard_record_has_id (SAFEGUARD_RECORD (record), *row))
+      rows[n++] = *row;
+    else
+      g_free (*row);
+  rows[n] = NULL;
+
+  return rows;
+}
+
 static gboolean
 is_in_danger (SafeguardResult *result)
 {
@@ -101,9 +118,12 @@ safeguard_night_check_answer (SafeguardNight *self,
   planned->revision = safeguard_area_record_get_revision (record);
   planned->in_danger = is_in_danger (result);
   planned->is_open = safeguard_result_get_status (result) != SAFEGUARD_RECORD_STATUS_CLOSED;
+  g_strfreev (planned->protecting);
+  planned->protecting = list_protecting (record, result);
   if (news != NULL && g_hash_table_size (news) > 0)
     find_urgent_task (planned, result, news);
-  if (!planned->is_omitted && (planned->in_danger || planned->urgent_task != NULL))
+  if (!planned->is_omitted
+      && (planned->in_danger || planned->urgent_task != NULL || planned->lost_row != NULL))
     {
       SafeguardAllocation allocation = safeguard_allocation_find (record, result);
 

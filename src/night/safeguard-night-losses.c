@@ -143,7 +143,7 @@ safeguard_night_plan_count_losses (const SafeguardNightPlan *self,
         {
           tally->n_rejected_new_rows += is_rejected;
           safeguard_merges_add_gain (
-              self->merges, planned,
+              self->merges, planned, record,
               safeguard_sync_table_get (table, i, SAFEGUARD_SYNC_COLUMN_ROW));
         }
       else if (safeguard_sync_table_has_outcome (table, i, "changed")
