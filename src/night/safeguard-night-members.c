@@ -60,16 +60,32 @@ list_settled (const SafeguardSourceRecord *given, const SafeguardFeedLog *before
   return n > 0 ? safeguard_json_to_text (json) : NULL;
 }
 
+/* A blank is not a move. But a new case is not the old team's work. */
+static gboolean
+keeps_team (const SafeguardSourceRecord *given, const SafeguardFeedLog *before)
+{
+  if (given->team != NULL)
+    return FALSE;
+  SAFEGUARD_FEED_LOG_FOREACH_CURRENT (row, before)
+  {
+    if (safeguard_event_get_day_number (row->version) >= given->team_from)
+      return TRUE;
+  }
+
+  return FALSE;
+}
+
 static void
 set_holder (Members *self,
             const SafeguardNight *night,
             const SafeguardPlannedRecord *planned,
-            const SafeguardSourceRecord *given)
+            const SafeguardSourceRecord *given,
+            const SafeguardFeedLog *before)
 {
   g_autofree char *old_team = safeguard_area_record_find_extra (self->record, "x-team");
 
   set_text (self, "x-worker", given->worker);
-  if (!set_text (self, "x-team", given->team) || planned->is_new)
+  if (keeps_team (given, before) || !set_text (self, "x-team", given->team) || planned->is_new)
     return;
 
   g_autofree char *since = safeguard_moment_to_iso (&night->now);
@@ -92,7 +108,7 @@ safeguard_night_set_members (const SafeguardNight *self,
 
   /* A deleted child keeps the team that had the work. */
   if (given != NULL)
-    set_holder (&members, self, planned, given);
+    set_holder (&members, self, planned, given, before);
   set_json (&members, "x-settled", settled);
   set_text (&members, "x-merged-into", planned->merged_into);
   *is_changed |= members.is_changed;
