@@ -19,8 +19,11 @@
 #define DIGITS "0123456789"
 /* No event has this field, so the row is rejected, and the rest of it is searched for danger. */
 #define UNREADABLE "unreadable-cells"
+#define TOO_MANY_CELLS                                                                             \
+  "it has more cells than the headings. Put text that has commas in quotation marks"
 
 static constexpr gsize SAMPLE_BYTES = 64 * 1024;
+static constexpr guint SAMPLE_LINES = 100;
 
 typedef enum
 {
@@ -38,10 +41,12 @@ typedef struct
 {
   GPtrArray *names; /* of the columns, each empty if it has no heading. NULL before any headings */
   guint columns[N_REQUIRED];
-  GHashTable *types; /* from the text in the column `type` to its EventType */
-  guint *n_values;   /* for each column */
-  guint n_lines;     /* of data, so far */
-  guint n_short;     /* the lines that have fewer cells than the headings */
+  GHashTable *types;     /* from the text in the column `type` to its EventType */
+  guint *n_values;       /* for each column */
+  guint n_lines;         /* of data, so far */
+  guint n_short;         /* the lines that have fewer cells than the headings */
+  guint width;           /* the most cells that a line of text can have */
+  gboolean may_continue; /* the last line ended in a note, which may go on in the next */
 } Table;
 
 /* How one table's cells are read for one type of event. */
@@ -140,6 +145,25 @@ end_table (Reader *self)
   *table = (Table){NULL};
 }
 
+/* Some programs end every line but the headings with a delimiter. */
+static guint
+find_width (const Reader *self, const SafeguardExtractRow *headings)
+{
+  guint n_lines = 0, least = G_MAXUINT;
+
+  for (guint i = 0; i < safeguard_extract_get_n_rows (self->extract) && n_lines < SAMPLE_LINES; i++)
+    {
+      const SafeguardExtractRow *row = safeguard_extract_get_row (self->extract, i);
+
+      if (row->line <= headings->line || row->n_held < N_REQUIRED)
+        continue;
+      least = MIN (least, row->n_fields);
+      n_lines += row->n_held <= headings->n_held;
+    }
+
+  return n_lines > 1 ? MAX (least, headings->n_fields) : headings->n_fields;
+}
+
 static gboolean
 begin_table (Reader *self, const SafeguardExtractRow *row, GError **error)
 {
@@ -149,7 +173,8 @@ begin_table (Reader *self, const SafeguardExtractRow *row, GError **error)
   end_table (self);
   *table = (Table){.names = g_ptr_array_new_with_free_func (g_free),
                    .types = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free),
-                   .n_values = g_new0 (guint, row->n_held)};
+                   .n_values = g_new0 (guint, row->n_held),
+                   .width = find_width (self, row)};
   find_headings (row, table->columns);
   self->has_table = TRUE;
   for (guint i = 0; i < row->n_held; i++)
@@ -445,10 +470,70 @@ is_missing_text (SafeguardRowCellUse use, const char *text)
          && safeguard_feed_is_missing_mark (text);
 }
 
+static gboolean
+is_prose (const Reader *self, const EventType *type, guint column)
+{
+  return column < self->table.names->len
+         && (type->uses[column] == SAFEGUARD_ROW_CELL_PROSE
+             || type->uses[column] == SAFEGUARD_ROW_CELL_NOTE);
+}
+
+/* An unquoted comma moves every later cell. Returns the first cell that may have had one, or
+ * G_MAXUINT if the line fits its headings. */
+static guint
+find_split (const Reader *self, const SafeguardExtractRow *row, const EventType *type)
+{
+  const Table *table = &self->table;
+  guint after_required = 0;
+
+  if (self->sheet != NULL || row->n_fields <= table->width)
+    return G_MAXUINT;
+  for (guint i = 0; i < MIN (row->n_held, table->names->len); i++)
+    if (*row->held[i] != '\0' && *(const char *)table->names->pdata[i] != '\0'
+        && (is_prose (self, type, i) || type->uses[i] == SAFEGUARD_ROW_CELL_NUMBER
+            || type->uses[i] == SAFEGUARD_ROW_CELL_PENCE))
+      return i + 1 < row->n_held ? i : G_MAXUINT; /* If nothing follows it, nothing has moved. */
+  for (Column column = 0; column < N_REQUIRED; column++)
+    after_required = MAX (after_required, table->columns[column] + 1);
+
+  return after_required + 1 < row->n_held ? after_required : G_MAXUINT;
+}
+
+static gboolean
+moves_required (const Table *table, guint split)
+{
+  for (Column column = 0; column < N_REQUIRED; column++)
+    if (table->columns[column] >= split)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* The answers after a split are under their headings if they are counted from the end of the line.
+ * That is only a guess, so it can raise a warning but is never stored. */
+static void
+check_moved_answers (Reader *self, const SafeguardExtractRow *row, guint split)
+{
+  guint n_extra = row->n_fields - self->table.width;
+  g_autofree const char **cells = g_new (const char *, self->table.width);
+  SafeguardExtractRow moved = *row;
+
+  moved.held = cells;
+  moved.n_held = moved.n_fields = self->table.width;
+  for (guint i = 0; i < moved.n_held; i++)
+    cells[i] = i > split ? safeguard_extract_field (row, i + n_extra) : "";
+  if (has_danger (self, &moved) || may_report_harm (self, &moved))
+    add_stray (self, &moved, TOO_MANY_CELLS);
+}
+
 /* The row as a JSON object. @bad_column gets the first, from 1, whose cell cannot be used.
  * (transfer full) */
 static char *
-write_row (Reader *self, const SafeguardExtractRow *row, const EventType *type, guint *bad_column)
+write_row (Reader *self,
+           const SafeguardExtractRow *row,
+           const EventType *type,
+           guint split,
+           guint *bad_column)
 {
   const Table *table = &self->table;
   g_autoptr (SafeguardJson) json = safeguard_json_new_line ();
@@ -460,7 +545,7 @@ write_row (Reader *self, const SafeguardExtractRow *row, const EventType *type, 
       if (*row->held[i] == '\0' || i == table->columns[RECORD])
         continue;
 
-      const char *name = i < table->names->len ? table->names->pdata[i] : "";
+      const char *name = i < MIN (table->names->len, split) ? table->names->pdata[i] : "";
       gboolean is_read = safeguard_row_cells_read (
           &self->cells, row, i, *name != '\0' ? type->uses[i] : SAFEGUARD_ROW_CELL_PROSE,
           self->cell);
@@ -502,14 +587,18 @@ static void
 explain_cell (Reader *self,
               SafeguardSourceRecord *record,
               const SafeguardExtractRow *row,
-              guint column)
+              guint column,
+              gboolean is_split)
 {
   const GPtrArray *names = self->table.names;
   gboolean has_heading = column <= names->len && *(const char *)names->pdata[column - 1] != '\0';
   g_autofree char *place = name_line (self, row->line);
   g_autofree char *id = read_id (self, row, ID);
 
-  if (id != NULL)
+  if (id != NULL && is_split)
+    safeguard_source_record_explain (record, id,
+                                     g_strdup_printf ("in %s, " TOO_MANY_CELLS ".", place));
+  else if (id != NULL)
     safeguard_source_record_explain (
         record, id,
         g_strdup_printf ("in %s, column %u %s.", place, column,
@@ -528,10 +617,16 @@ is_cut (const Reader *self, const SafeguardExtractRow *row)
          || (row->n_fields <= table->columns[AT] + 1 && !is_date (row, table->columns[AT]));
 }
 
+/* Whether @line, inside a quoted note, is a whole row. Prose has a space after each comma. */
 static gboolean
-has_date_and_type (Reader *self, const SafeguardExtractRow *line)
+is_inner_row (Reader *self, const SafeguardExtractRow *line)
 {
-  return is_date (line, self->table.columns[AT]) && find_type (self, line)->is_known;
+  const Table *table = &self->table;
+
+  return (line->n_fields >= table->names->len || table->n_short > 0)
+         && *safeguard_extract_field (line, table->columns[TYPE]) != ' '
+         && strchr (safeguard_extract_field (line, table->columns[RECORD]), ' ') == NULL
+         && is_date (line, table->columns[AT]) && find_type (self, line)->is_known;
 }
 
 /* A note that opens a quotation mark, and does not close it, takes in the lines below. */
@@ -542,7 +637,7 @@ has_swallowed_row (Reader *self, const SafeguardExtractRow *row)
       = row->n_lines > 1 ? safeguard_extract_read_below (self->extract, row) : NULL;
 
   for (guint i = 0; below != NULL && i < safeguard_extract_get_n_rows (below); i++)
-    if (has_date_and_type (self, safeguard_extract_get_row (below, i)))
+    if (is_inner_row (self, safeguard_extract_get_row (below, i)))
       return TRUE;
 
   return FALSE;
@@ -561,10 +656,24 @@ add_swallowed_rows (Reader *self, const SafeguardExtractRow *row)
       SafeguardExtractRow line = *safeguard_extract_get_row (below, i);
 
       line.line += row->line;
-      if (has_date_and_type (self, &line) || has_danger (self, &line))
+      if (is_inner_row (self, &line) || has_danger (self, &line))
         add_stray (self, &line, "it is inside the quotation marks of an earlier line");
     }
   self->extract = whole;
+}
+
+/* An unquoted line break in a note ends its line there. */
+static gboolean
+ends_in_note (const Reader *self, const SafeguardExtractRow *row, const EventType *type)
+{
+  const GPtrArray *names = self->table.names;
+  guint last = row->n_fields - 1;
+
+  return row->n_fields > self->table.width
+         || (is_prose (self, type, last)
+             && (row->n_fields < names->len
+                 || (row->n_held == row->n_fields
+                     && !g_str_has_prefix (names->pdata[last], "x-"))));
 }
 
 static void
@@ -575,6 +684,7 @@ add_row (Reader *self, const SafeguardExtractRow *row, gboolean is_last)
   g_autofree char *id = read_id (self, row, RECORD);
   guint n_ambiguous = self->cells.n_ambiguous;
   gboolean has_swallowed = has_swallowed_row (self, row);
+  guint split = find_split (self, row, type), n_rows = self->whole->n_rows;
 
   table->n_lines++;
   if (is_last && self->has_open_end && is_cut (self, row))
@@ -586,32 +696,37 @@ add_row (Reader *self, const SafeguardExtractRow *row, gboolean is_last)
   else if (row->fault != NULL)
     add_stray (self, row, row->fault);
   else if (has_swallowed)
-    {
-      add_stray (self, row, "a quotation mark is not closed");
-      safeguard_hold_reasons_add (self->source->faults, "unread",
-                                  "line %u opens a quotation mark that takes in other rows",
-                                  row->line);
-    }
+    add_stray (self, row, "its quotation marks take in other rows");
   else if (!type->is_known && !is_date (row, table->columns[AT]))
     add_stray (self, row,
                "it has no known type and no date. If it is part of a note, export notes in "
                "quotation marks");
+  else if (!type->is_known && table->may_continue && id != NULL
+           && !g_hash_table_contains (self->source->by_id, id))
+    add_stray (self, row,
+               "it has no known type. If it is part of a note, export notes in quotation marks");
+  else if (moves_required (table, split))
+    add_stray (self, row, TOO_MANY_CELLS);
   else if (id == NULL)
     add_stray (self, row, "it has no readable 'record'");
   else
     {
       guint bad_column = 0;
-      g_autofree char *text = write_row (self, row, type, &bad_column);
+      g_autofree char *text = write_row (self, row, type, split, &bad_column);
       SafeguardSourceRecord *record = safeguard_source_add_row (self->source, id, text);
 
       if (bad_column != 0)
-        explain_cell (self, record, row, bad_column);
+        explain_cell (self, record, row, bad_column, split != G_MAXUINT);
+      if (split != G_MAXUINT)
+        check_moved_answers (self, row, split);
       record->has_ambiguous_date |= self->cells.n_ambiguous > n_ambiguous;
       table->n_short += row->n_fields < table->names->len;
       self->whole->n_rows++;
     }
   if (has_swallowed)
     add_swallowed_rows (self, row);
+  table->may_continue
+      = self->sheet == NULL && (self->whole->n_rows == n_rows || ends_in_note (self, row, type));
 }
 
 /* Most lines fit the table and have a date, so they cannot be headings. */
