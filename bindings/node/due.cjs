@@ -31,6 +31,7 @@ class DueList {
     this.nRecords = answer.n_records;
     this.teams = Object.freeze(answer.teams ?? []);
     this.outOfDate = answer.out_of_date ?? null;
+    this.nothingNew = answer.nothing_new ?? null;
     this.notChecked = answer.not_checked ?? null;
     this.#csv = answer.csv;
     Object.freeze(this);

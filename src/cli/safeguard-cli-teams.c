@@ -69,11 +69,16 @@ print_gone (JsonObject *team, SafeguardPage *page)
   for (guint i = 0; i < safeguard_json_length (team, "gone"); i++)
     {
       JsonObject *gone = safeguard_json_element (team, "gone", i);
+      gboolean is_kept = safeguard_json_boolean (gone, "is_kept");
       g_autofree char *record = name_record (gone);
       g_autofree char *first = g_strdup_printf ("       %s  ", record);
 
-      if (i == 0)
-        safeguard_page_heading (page, "Gone, but not done:");
+      if (i == 0
+          || is_kept
+                 != safeguard_json_boolean (safeguard_json_element (team, "gone", i - 1),
+                                            "is_kept"))
+        safeguard_page_heading (page, is_kept ? "Kept, but no longer in the source:"
+                                              : "Gone, but not done:");
       safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, first,
                                 safeguard_json_text (gone, "text"));
     }

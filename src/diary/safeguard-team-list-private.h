@@ -16,6 +16,7 @@ typedef struct
   const char *text;
   const char *checklist_id; /* NULL for a stage */
   gboolean is_danger;       /* it was a report of immediate danger */
+  gboolean is_kept;         /* it has not ended, because the loss waits for a person */
 } SafeguardGoneWork;
 
 typedef struct
@@ -104,7 +105,7 @@ typedef struct
 {
   const char *name;   /* NULL for "No team" */
   GPtrArray *entries; /* of SafeguardTeamEntry, with the worst first */
-  GArray *gone;       /* of SafeguardTeamGone, with danger first */
+  GArray *gone;       /* of SafeguardTeamGone, with danger first and kept work last */
   guint n_unchecked_tasks;
   guint n_queries; /* about its open cases */
   gboolean has_other_kinds;

@@ -289,8 +289,10 @@ add_case (const Grouping *self, const SafeguardTeamCase *one)
 static int
 compare_gone (gconstpointer a, gconstpointer b)
 {
-  return ((const SafeguardTeamGone *)b)->work->is_danger
-         - ((const SafeguardTeamGone *)a)->work->is_danger;
+  const SafeguardGoneWork *one = ((const SafeguardTeamGone *)a)->work;
+  const SafeguardGoneWork *other = ((const SafeguardTeamGone *)b)->work;
+
+  return (other->is_danger - other->is_kept) - (one->is_danger - one->is_kept);
 }
 
 static int
