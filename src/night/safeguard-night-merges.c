@@ -10,6 +10,7 @@ typedef struct
 {
   SafeguardPlannedRecord *record;
   GPtrArray *births; /* its dates of birth, actual and expected */
+  GHashTable *days;  /* from the id of each of its rows to the date */
   guint n_rows;
   const SafeguardPlannedRecord *gainer; /* the last child to gain one of them */
   guint n_gained;                       /* by that child */
@@ -26,6 +27,7 @@ static void
 free_deleted (gpointer deleted)
 {
   g_ptr_array_unref (((Deleted *)deleted)->births);
+  g_hash_table_unref (((Deleted *)deleted)->days);
   g_free (deleted);
 }
 
@@ -100,7 +102,9 @@ is_same_child (const Deleted *deleted, SafeguardAreaRecord *record)
     {
       const SafeguardLoggedRow *row = g_hash_table_lookup (log.by_id, *id);
 
-      if (row == NULL || !row->is_current)
+      if (row == NULL || !row->is_current
+          || safeguard_event_get_day_number (row->version)
+                 != GPOINTER_TO_UINT (g_hash_table_lookup (deleted->days, *id)))
         return FALSE;
     }
 
@@ -124,7 +128,13 @@ safeguard_merges_add_deleted (SafeguardMerges *self,
 
   if (rows->len == 0)
     g_ptr_array_extend_and_steal (rows, list_merged_rows (night, log, "merged-alone"));
-  *deleted = (Deleted){record, list_births (log), rows->len};
+  *deleted = (Deleted){record, list_births (log),
+                       g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL), rows->len};
+  SAFEGUARD_FEED_LOG_FOREACH_CURRENT (row, log)
+  {
+    g_hash_table_insert (deleted->days, g_strdup (row->id),
+                         GUINT_TO_POINTER (safeguard_event_get_day_number (row->version)));
+  }
   g_ptr_array_add (self->deleted, deleted);
   for (guint i = 0; i < rows->len; i++)
     {

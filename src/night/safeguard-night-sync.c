@@ -91,7 +91,7 @@ decide_missing (const SafeguardNight *self, const char *id)
 
   const SafeguardPlannedRecord *planned = g_hash_table_lookup (self->by_id, id);
 
-  if ((planned != NULL && planned->merged_into != NULL)
+  if ((self->source.is_mapped && planned != NULL && planned->merged_into != NULL)
       || (self->is_released && is_replaced (self, id)))
     return SAFEGUARD_MISSING_RETRACTED;
 
