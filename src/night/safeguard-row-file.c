@@ -479,24 +479,22 @@ is_prose (const Reader *self, const EventType *type, guint column)
 }
 
 /* An unquoted comma moves every later cell. Returns the first cell that may have had one, or
- * G_MAXUINT if the line fits its headings. */
+ * G_MAXUINT if no value can have moved. */
 static guint
 find_split (const Reader *self, const SafeguardExtractRow *row, const EventType *type)
 {
   const Table *table = &self->table;
-  guint after_required = 0;
 
   if (self->sheet != NULL || row->n_fields <= table->width)
     return G_MAXUINT;
   for (guint i = 0; i < MIN (row->n_held, table->names->len); i++)
     if (*row->held[i] != '\0' && *(const char *)table->names->pdata[i] != '\0'
         && (is_prose (self, type, i) || type->uses[i] == SAFEGUARD_ROW_CELL_NUMBER
-            || type->uses[i] == SAFEGUARD_ROW_CELL_PENCE))
-      return i + 1 < row->n_held ? i : G_MAXUINT; /* If nothing follows it, nothing has moved. */
-  for (Column column = 0; column < N_REQUIRED; column++)
-    after_required = MAX (after_required, table->columns[column] + 1);
+            || type->uses[i] == SAFEGUARD_ROW_CELL_PENCE
+            || (type->uses[i] == SAFEGUARD_ROW_CELL_WORD && i != table->columns[TYPE])))
+      return i + 1 < row->n_held ? i : G_MAXUINT;
 
-  return after_required + 1 < row->n_held ? after_required : G_MAXUINT;
+  return G_MAXUINT;
 }
 
 static gboolean
@@ -509,19 +507,29 @@ moves_required (const Table *table, guint split)
   return FALSE;
 }
 
-/* The answers after a split are under their headings if they are counted from the end of the line.
- * That is only a guess, so it can raise a warning but is never stored. */
+/* An answer after a split may have moved by any number of the extra cells. That is only a guess, so
+ * it can raise a warning but is never stored. */
 static void
-check_moved_answers (Reader *self, const SafeguardExtractRow *row, guint split)
+check_moved_answers (Reader *self,
+                     const SafeguardExtractRow *row,
+                     const EventType *type,
+                     guint split)
 {
-  guint n_extra = row->n_fields - self->table.width;
-  g_autofree const char **cells = g_new (const char *, self->table.width);
+  guint width = self->table.names->len;
+  g_autofree const char **cells = g_new (const char *, width);
   SafeguardExtractRow moved = *row;
 
   moved.held = cells;
-  moved.n_held = moved.n_fields = self->table.width;
-  for (guint i = 0; i < moved.n_held; i++)
-    cells[i] = i > split ? safeguard_extract_field (row, i + n_extra) : "";
+  moved.n_held = moved.n_fields = width;
+  for (guint i = 0; i < width; i++)
+    {
+      cells[i] = "";
+      for (guint j = i; i > split && type->uses[i] == SAFEGUARD_ROW_CELL_ANSWER && j < row->n_held
+                        && j <= i + row->n_fields - self->table.width;
+           j++)
+        if (safeguard_word_to_answer (row->held[j]) == 1)
+          cells[i] = row->held[j];
+    }
   if (has_danger (self, &moved) || may_report_harm (self, &moved))
     add_stray (self, &moved, TOO_MANY_CELLS);
 }
@@ -629,14 +637,20 @@ is_inner_row (Reader *self, const SafeguardExtractRow *line)
          && is_date (line, table->columns[AT]) && find_type (self, line)->is_known;
 }
 
-/* A note that opens a quotation mark, and does not close it, takes in the lines below. */
+/* A note that opens a quotation mark, and does not close it, takes in the lines below. It ends
+ * in the middle of another row, but a correctly quoted note ends with its own words. */
 static gboolean
 has_swallowed_row (Reader *self, const SafeguardExtractRow *row)
 {
   g_autoptr (SafeguardExtract) below
       = row->n_lines > 1 ? safeguard_extract_read_below (self->extract, row) : NULL;
 
-  for (guint i = 0; below != NULL && i < safeguard_extract_get_n_rows (below); i++)
+  guint n = below != NULL ? safeguard_extract_get_n_rows (below) : 0;
+  const SafeguardExtractRow *last = n > 0 ? safeguard_extract_get_row (below, n - 1) : NULL;
+
+  if (last == NULL || (last->fault == NULL && !is_date (last, self->table.columns[AT])))
+    return FALSE;
+  for (guint i = 0; i < n; i++)
     if (is_inner_row (self, safeguard_extract_get_row (below, i)))
       return TRUE;
 
@@ -696,7 +710,12 @@ add_row (Reader *self, const SafeguardExtractRow *row, gboolean is_last)
   else if (row->fault != NULL)
     add_stray (self, row, row->fault);
   else if (has_swallowed)
-    add_stray (self, row, "its quotation marks take in other rows");
+    {
+      add_stray (self, row, "a quotation mark is not closed");
+      safeguard_hold_reasons_add (self->source->faults, "unread",
+                                  "line %u opens a quotation mark that takes in other rows",
+                                  row->line);
+    }
   else if (!type->is_known && !is_date (row, table->columns[AT]))
     add_stray (self, row,
                "it has no known type and no date. If it is part of a note, export notes in "
@@ -718,7 +737,7 @@ add_row (Reader *self, const SafeguardExtractRow *row, gboolean is_last)
       if (bad_column != 0)
         explain_cell (self, record, row, bad_column, split != G_MAXUINT);
       if (split != G_MAXUINT)
-        check_moved_answers (self, row, split);
+        check_moved_answers (self, row, type, split);
       record->has_ambiguous_date |= self->cells.n_ambiguous > n_ambiguous;
       table->n_short += row->n_fields < table->names->len;
       self->whole->n_rows++;

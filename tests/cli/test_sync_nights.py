@@ -286,7 +286,7 @@ class HeldNight(NightTest):
         super().setUp()
         self.rows = make_rows(8)
         self.short = leave_out(self.rows, 'assessment-completed', 8)
-        self.sync(make_file(self.rows), at='2026-12-07T02:00')
+        self.sync(make_file(self.rows), at='2026-12-07T19:00')
 
     def list_alarms(self):
         return {row['Record']: row['Status'] for row in self.list_due() if row['Status'] in ('danger', 'urgent')}
