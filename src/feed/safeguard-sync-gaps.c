@@ -10,6 +10,7 @@
 #include "casework/safeguard-casework-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-policy-casework-private.h"
+#include "safeguard-task-private.h"
 
 #define HELD "held"
 
@@ -147,7 +148,8 @@ safeguard_sync_read_gaps (SafeguardSync *self,
   return TRUE;
 }
 
-/* A source may well not record the end of a deadline, so only urgent work makes the change wait. */
+/* Many feeds first learn what they do not record from a list full of routine and old work. So only
+ * urgent work that came as news makes the change wait. */
 void
 safeguard_sync_weigh_gaps (SafeguardSync *self)
 {
@@ -180,7 +182,9 @@ safeguard_sync_weigh_gaps (SafeguardSync *self)
       if (row == NULL || row->logged == NULL || item->urgency < SAFEGUARD_URGENCY_TODAY)
         continue;
       g_ptr_array_add (starts, row);
-      row->keeps_gaps = !self->accepts_all && !g_hash_table_contains (self->accepted, row->id);
+      row->keeps_gaps |= safeguard_task_is_pressing (item, self->now.day)
+                         && safeguard_event_get_row_origin (row->event).news_day != 0
+                         && !self->accepts_all && !g_hash_table_contains (self->accepted, row->id);
       waits |= row->keeps_gaps;
     }
   if (waits)
