@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "safeguard-protection-private.h"
+/* Defines lost protection, by comparing two results of one record. */
+#include "safeguard-area-record-private.h"
 
 #include <string.h>
 
 #include "safeguard-event-fields-private.h"
+#include "safeguard-plan-private.h"
 #include "safeguard-result-private.h"
 
 /* --- tasks */

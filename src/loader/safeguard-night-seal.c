@@ -41,7 +41,7 @@ safeguard_night_seal_add (GString *seal,
 
   while (start > 0 && G_IS_DIR_SEPARATOR (folder[start - 1]))
     start--;
-  g_return_if_fail (strncmp (path, folder, start) == 0);
+  g_return_if_fail (strlen (path) > start);
   g_string_append_printf (seal, "%" G_GINT64_FORMAT "\t%u\t%d", get_size (path), record->revision,
                           record->has_danger);
   append_text (seal, path + start);

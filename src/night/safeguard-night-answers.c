@@ -2,7 +2,7 @@
 /* Evaluates each planned record, for its danger, urgent news and open stages. */
 #include "safeguard-night-internal.h"
 
-#include "area/safeguard-protection-private.h"
+#include "area/safeguard-plan-private.h"
 #include "area/safeguard-result-private.h"
 #include "casework/safeguard-casework-private.h"
 #include "kinds/concern/safeguard-kind-concern-private.h"
