@@ -154,9 +154,9 @@ class Limits(NightTest):
 
     def test_open_records_are_omitted(self):
         rows = self.load(70)
-        self.assert_limit(rows[50:], rows[60:], {'records-omitted'})
-        self.sync(make_file(rows[50:]))
-        self.assertEqual(len(self.sync(make_file(rows[100:]))['omitted']), 10)
+        self.assert_limit(rows[50:], rows[60:], {'records-omitted'}, status=1)
+        self.sync(make_file(rows[50:]), status=1)
+        self.assertEqual(len(self.sync(make_file(rows[100:]), status=1)['omitted']), 10)
 
     def test_records_cannot_be_synced(self):
         rows = self.load(8)
@@ -197,7 +197,8 @@ class Limits(NightTest):
         self.sync(make_file([shared, make_row('a', 2, 'went-missing', '2026-12-07')]))
         before = self.read_rows('a')
         code = self.hold(make_file(['b' + shared[1:], make_row('b', 2, 'child-seen', '2026-12-07')]))['accept']
-        self.assertEqual((self.sync(None, '--accept', code)['omitted'], self.read_rows('a')), (['a'], before))
+        self.assertEqual((self.sync(None, '--accept', code, status=1)['omitted'], self.read_rows('a')),
+                         (['a'], before))
 
     def test_only_another_spelling_with_all_its_rows_and_danger_takes_over_protective_rows(self):
         old = [make_row('c01', 1, 'referral-received', '2026-12-01'), 'c01,2,facts,2026-12-07,yes,,']
@@ -331,12 +332,13 @@ class HeldNight(NightTest):
         code = self.hold(make_file(most))['accept']
         self.assertIn(f'--accept {code}', ' '.join(self.run_command(*self.make_command())[1].split()))
         self.assertIn('wrong-accept', self.hold(make_file(self.short), '--accept', code)['why'])
-        for retracted in 7, 0:
-            report = self.sync(make_file(most), '--accept', code, status=1)
+        # The assessment and visits of c0 hide work that its remaining row has, so they go too.
+        for retracted, status in (14, 1), (0, 0):
+            report = self.sync(make_file(most), '--accept', code, status=status)
             self.assertEqual((report['retracted'], {(one['record'], one['outcome']) for one in report['problems']}),
                              (retracted, {('c0', 'to-decide')}))
         self.assertFalse(self.is_out_of_date())
-        self.assertEqual(self.sync(None, '--accept', 'c0')['retracted'], 9)
+        self.assertEqual(self.sync(None, '--accept', 'c0')['retracted'], 2)
         self.assertEqual(self.sync(None)['held'], [])
 
     def test_releasing_a_cut_night_retracts_nothing(self):
@@ -403,9 +405,11 @@ class Report(NightTest):
         self.assertRegex(self.print_report(amended), 'danger.* c1')
         self.assertEqual([self.sync(None)['danger_ended'] for _ in range(2)], [['c1'], []])
 
-    def test_or_a_mark_of_a_missing_value(self):
+    def test_a_mark_of_a_missing_value_ends_no_danger(self):
         self.sync(make_file([*make_rows(2), DANGER]))
-        self.assertEqual(self.sync(make_file([*make_rows(2), DANGER.replace('yes', 'N/A')]))['danger_ended'], ['c1'])
+        report = self.sync(make_file([*make_rows(2), DANGER.replace('yes', 'N/A')]), status=1)
+        self.assertEqual((report['in_danger'], [one['why'] for one in report['problems']]), (['c1'], ['blanked']))
+        self.assertEqual(self.sync(None, '--accept', 'c1')['danger_ended'], ['c1'])
 
     def test_it_names_a_record_whose_deadline_an_amendment_ends(self):
         self.sync(make_file([make_row('c1', 1, 'became-looked-after', '2026-12-01')]))
@@ -434,7 +438,7 @@ class Report(NightTest):
 class Time(NightTest):
     def test_a_list_is_out_of_date_after_a_working_day_with_no_new_export(self):
         # Christmas Day is a Friday, and the Monday is a bank holiday.
-        self.sync(make_file(make_rows(1)), at='2026-12-24T02:00')
+        self.sync(make_file(make_rows(1)), at='2026-12-24T12:00')
         self.sync(None, at='2026-12-29T02:00')
         self.assertEqual([self.is_out_of_date(at=f'2026-12-{day}T08:00') for day in (29, 30)], [False, True])
         os.utime(self.folder / 'rows.csv', (0, (self.folder / 'rows.csv').stat().st_mtime + 60))

@@ -353,8 +353,8 @@ class OpenWorkTest(TablesTest):
         self.load()
         self.add('missing', '67,,2025-01-06,Missing,2025-01-07,Y,Y')
         self.add('missing', '68,,2026-11-08,Away,,,')
-        self.delete('001001')
-        self.assertEqual(self.load(at=TUESDAY)['deleted'], ['001001'])
+        self.delete('001006')
+        self.assertEqual(self.load(at=TUESDAY)['deleted'], ['001006'])
 
     def test_enquiries_from_one_date(self):
         self.add('s47_enquiry', '45,17,001007,2026-10-01,2026-10-05,Y,No further action')
@@ -453,7 +453,10 @@ class ChangesTest(TablesTest):
         self.load()
         tables = dict(self.tables)
         self.delete('001001')
-        report = self.load(at=TUESDAY)
+        for status, why in (1, 'missing'), (0, 'still-missing'):
+            self.assertEqual({one['why'] for one in self.load(at=TUESDAY, status=status)['problems']}, {why})
+            self.assertIn(('001001', 'first-review-conference'), self.list_work(TUESDAY))
+        report = self.load('--accept', '001001', at=TUESDAY)
         self.assertEqual((report['deleted'], report['merged'], report['omitted']), (['001001'], [], []))
         self.assertEqual(self.read_rows('001001'), {})
         self.assertEqual(self.read_members('001001')['x-team'], 'Safeguarding North')
@@ -462,12 +465,13 @@ class ChangesTest(TablesTest):
         self.load(at=TUESDAY)
         self.assertIn(('001001', 'first-review-conference'), self.list_work(TUESDAY))
 
-    def merge(self, *children):
+    def merge(self, *children, born='2017-01-23', status=0):
         self.load()
         self.delete('001003')
         for child in children:
             self.add('cin_episodes', f'9{child},{child},2026-08-17,Assessment,N,,,1')
-        return self.load(at=TUESDAY)
+            self.set('person', child, 'pers_dob', born)
+        return self.load(at=TUESDAY, status=status)
 
     def test_merged_child(self):
         self.assertEqual(self.merge('001006')['merged'], [{'record': '001003', 'into': '001006'}])
@@ -475,7 +479,11 @@ class ChangesTest(TablesTest):
         self.assertEqual({child for child, step in self.list_work(TUESDAY) if step == 'assessment'}, {'001006'})
 
     def test_two_gainers_are_not_a_merge(self):
-        self.assertEqual(self.merge('001005', '001006')['merged'], [])
+        self.assertEqual(self.merge('001005', '001006', status=1)['merged'], [])
+
+    def test_nor_is_a_child_who_was_born_on_another_date(self):
+        self.assertEqual(self.merge('001006', born='2015-03-09', status=1)['merged'], [])
+        self.assertIn(('001003', 'assessment'), self.list_work(TUESDAY))
 
     def test_reallocation(self):
         self.load()
@@ -500,7 +508,7 @@ class ChangesTest(TablesTest):
 class HeldTest(TablesTest):
     def test_list_is_out_of_date_without_new_tables(self):
         self.load(at='2026-11-13')  # a Friday
-        self.assertFalse(self.is_out_of_date(at='2026-11-15T08:00'))
+        self.assertEqual([self.is_out_of_date(at=f'2026-11-{day}T08:00') for day in (13, 14)], [False, True])
         self.load(at='2026-11-16')
         self.assertTrue(self.is_out_of_date(at='2026-11-16T08:00'))
 
@@ -545,7 +553,8 @@ class HeldTest(TablesTest):
                                 report['held'])
                 self.assertEqual(report['accept'] is not None, can_accept)
         self.assertTrue(self.is_out_of_date(at=f'{TUESDAY}T08:00'))
-        self.assertEqual(self.load('--accept', report['accept'], at=TUESDAY)['deleted'], children[:6])
+        report = self.load('--accept', report['accept'], at=TUESDAY, status=1)
+        self.assertEqual((report['deleted'], {one['record'] for one in report['problems']}), ([], set(children[:6])))
         self.assertFalse(self.is_out_of_date(at=f'{TUESDAY}T08:00'))
 
     def test_a_second_copy_of_a_table_holds_the_night(self):

@@ -43,9 +43,9 @@ def rows(*parts):
 class Feed:
     """A record whose feed went live `live` days ago. It is stored and loaded after each night."""
 
-    def __init__(self, *parts, live=90, kind='concern', ago=0):
+    def __init__(self, *parts, live=90, kind='concern', ago=0, **fields):
         self.record = area(ago).create(kind, 'r')
-        self.send(*parts, ago=ago, live_from=None if live is None else day(live))
+        self.send(*parts, ago=ago, live_from=None if live is None else day(live), **fields)
 
     def send(self, *parts, ago=0, **fields):
         record = area(ago).load(self.record.to_json())

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-foreach name : ['copy', 'folder', 'gaps', 'history', 'not-held', 'order', 'report', 'services', 'sync', 'upgrade']
+foreach name : ['copy', 'corrections', 'folder', 'gaps', 'history', 'not-held', 'order', 'report', 'services', 'sync', 'upgrade']
   test('feed-' + name, python, args: files('test_' + name.underscorify() + '.py'), depends: libsafeguard, env: language_env,
     suite: ['languages', 'feed'], timeout: 120)
 endforeach

@@ -92,7 +92,8 @@ class FolderTest(unittest.TestCase):
     def test_a_change_of_not_held_names_the_record_whose_urgent_work_it_hides(self):
         lines = ['record,id,type,at,sexual-abuse', *(f'{row},' for row in ROWS[1:]), f'c1,a,facts,{day(10)},yes']
         self.sync(lines, ago=10)
-        self.assertEqual(self.sync(lines, not_held=['step-done', 'strategy-discussion'])['protection_ended'], ['c1'])
+        report = self.sync(lines, not_held=['step-done', 'strategy-discussion'], accept='c1')
+        self.assertEqual(report['protection_ended'], ['c1'])
 
     def test_an_error_still_reports_danger(self):
         with self.assertRaises(safeguard.Error) as caught:

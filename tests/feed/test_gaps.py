@@ -47,7 +47,7 @@ class Missing(unittest.TestCase):
                     '1 fact immediate-danger=yes', '1 facts child-died ref=7', '1 referral-received ref=7'):
             with self.subTest(row):
                 feed = Feed(PLAN, row)
-                before = feed.work, feed.record.revision
+                before = feed.work, feed.send(PLAN).record.revision
                 for _ in range(2):
                     self.assertEqual(feed.send(PLAN).having('to-decide'), {'r9'})
                     self.assertEqual((feed.work, feed.record.revision), before)
@@ -93,9 +93,11 @@ class Missing(unittest.TestCase):
 
 
 class Amended(unittest.TestCase):
-    def test_a_dropped_column_that_ends_danger_is_named_once(self):
+    def test_a_dropped_column_that_would_end_danger_waits(self):
         for type in 'facts', 'fact':
             feed = Feed(PLAN, f'1 {type} neglect immediate-danger').send(PLAN, '1 facts neglect')
+            self.assertEqual((feed.danger, feed.table['r9']), (True, ('to-decide', 'blanked')))
+            feed.send(PLAN, '1 facts neglect', accept=['r9'])
             self.assertEqual((feed.danger, feed.table['r9']), (False, ('changed', 'danger-ended')))
             self.assertEqual(feed.send(PLAN, '1 facts neglect ; 0 child-seen').having('danger-ended'), set())
 
@@ -105,6 +107,8 @@ class Amended(unittest.TestCase):
 
     def test_or_a_warning_about_the_family(self):
         feed = Feed(PLAN, '1 facts self-harm domestic-abuse').send(PLAN, '1 facts self-harm')
+        self.assertEqual(feed.having('blanked'), {'r9'})
+        feed.send(PLAN, '1 facts self-harm', accept=['r9'])
         self.assertEqual(feed.having('protection-ended'), {'r9'})
 
     def test_or_danger_that_only_a_rejected_row_had(self):

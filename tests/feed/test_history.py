@@ -109,9 +109,10 @@ class Closures(unittest.TestCase):
                 self.assertEqual([old.danger, old.send(CLOSED, danger).danger], [False, False])
         self.assertTrue(Feed(CLOSED, '280 facts neglect', ago=5, live=5).send(CLOSED, danger).danger)
 
-    def test_only_another_type_or_date_makes_an_old_row_new(self):
+    def test_only_another_type_or_a_recent_date_makes_an_old_row_new(self):
         danger = '280 immediate-danger'
-        for old, new, counts in (('280 visit-attempted', danger, True), ('281 immediate-danger', danger, True),
+        for old, new, counts in (('280 visit-attempted', danger, True), ('281 immediate-danger', danger, False),
+                                 (danger, '80 immediate-danger', True),
                                  (danger, f'{danger} x-checked=yes', False)):
             with self.subTest(new):
                 self.assertEqual(Feed(CLOSED, old, ago=5, live=5).send(CLOSED, new).danger, counts)

@@ -17,7 +17,7 @@ PROTECTION = {'make-safe', 'strategy-discussion', 'medical-assessment'}
 
 
 def fed_earlier(*parts, ago=1):
-    return Feed(*parts, live=400, ago=ago).send(*parts, ago=ago, not_held=TABLES.split())
+    return Feed(*parts, live=400, ago=ago, not_held=TABLES.split())
 
 
 def later(record, days):
@@ -29,11 +29,11 @@ def lacking(not_held, *parts, **fields):
     given, feed = rows(*parts), Feed(live=400, ago=400)
     for date in sorted({row['at'] for row in given}):
         feed.send([row for row in given if row['at'] <= date], ago=(TODAY - datetime.date.fromisoformat(date)).days)
-    return feed.send(given, not_held=not_held.split(), **fields)
+    return feed.send(given, not_held=not_held.split(), accept=[row['id'] for row in given], **fields)
 
 
 def loaded_today(*parts, live):
-    return Feed(*parts, live=live).send(*parts, not_held=TABLES.split())
+    return Feed(*parts, live=live, not_held=TABLES.split())
 
 
 def states(feed):
@@ -196,7 +196,8 @@ class NewsTest(unittest.TestCase):
         episode = ['30 went-missing id=m', '29 no-such-type id=b']
         for first, stays in (episode, True), (['30 facts neglect id=m'], False):
             feed = Feed(OLD_PLAN, live=400, ago=40).send(OLD_PLAN, *first, ago=1)
-            feed.send(OLD_PLAN, '30 went-missing id=m', '29 child-found-or-returned id=b', not_held=['decide-on-harm'])
+            feed.send(OLD_PLAN, '30 went-missing id=m', '29 child-found-or-returned id=b', not_held=['decide-on-harm'],
+                      accept=['m'])
             self.assertEqual('decide-on-harm' in feed.work, stays)
             self.assertEqual('m' in feed.having('protection-ended'), not stays)
 
@@ -204,6 +205,14 @@ class NewsTest(unittest.TestCase):
         back = '29 child-found-or-returned'
         feed = fed_earlier(OLD_PLAN, ago=31).send(OLD_PLAN, '30 went-missing', back, ago=29)
         self.assertNotIn('decide-on-harm', feed.send(OLD_PLAN, '31 went-missing', back).pressing)
+
+    def test_a_serious_report_is_listed_however_late_it_arrives(self):
+        for ago in 93, 200, 290:
+            feed = fed_earlier(OLD_PLAN).send(OLD_PLAN, f'{ago} {ABUSE}')
+            self.assertLessEqual(PROTECTION, feed.pressing, ago)
+            listed = {row['checklist_id'].split('@')[0] for row in area(-7).list_due([later(feed.record, 7)])
+                      if row['checklist_id']}
+            self.assertIn('make-safe', listed, ago)
 
     def test_a_first_load_has_news_only_if_it_was_recorded_lately(self):
         self.assertEqual(loaded_today(OLD_PLAN, f'9 {ABUSE}', live=0).pressing, set())
@@ -263,6 +272,13 @@ class NewsTest(unittest.TestCase):
 
 
 class StatementTest(unittest.TestCase):
+    def test_a_change_that_would_hide_urgent_news_waits(self):
+        feed = Feed(OLD_PLAN, ago=21).send(OLD_PLAN, f'20 {ABUSE}', ago=20)
+        feed.send(OLD_PLAN, f'20 {ABUSE}', not_held=TABLES.split())
+        self.assertEqual((feed.having('not-held'), PROTECTION - feed.work), ({'r6'}, set()))
+        feed.send(OLD_PLAN, f'20 {ABUSE}', not_held=TABLES.split(), accept=['r6'])
+        self.assertEqual((feed.having('protection-ended'), PROTECTION & feed.work), ({'r6'}, set()))
+
     def test_a_change_that_hides_urgent_work_says_so(self):
         feed = lacking(TABLES, OLD_PLAN, f'20 {ABUSE}')
         self.assertEqual(feed.having('protection-ended'), {'r6'})

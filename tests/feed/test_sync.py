@@ -273,7 +273,7 @@ class BadInput(unittest.TestCase):
         record = fed([*START, DANGER])
         for rows in [], START[:1]:
             self.assertEqual(outcomes(record.sync(rows))['x'], ('to-decide', 'missing'))
-        self.assertEqual((record.revision, record.evaluate().summary.danger), (4, True))
+        self.assertEqual((len(record.current_events), record.evaluate().summary.danger), (4, True))
         self.assertEqual(outcomes(record.sync(START[:1], accept=['b', 'x'])),
                          {'b': ('retracted', None), 'x': ('retracted', None), 'c': ('to-decide', 'missing')})
         self.assertEqual(outcomes(record.sync(START[:1])), {'c': ('to-decide', 'missing')})

@@ -397,7 +397,7 @@ class Command(unittest.TestCase):
         self.assertTrue(self.show(MONDAY).startswith('!!! c-2 (West): Call 999'))
 
     def test_each_list_starts_by_saying_that_it_is_out_of_date(self):
-        self.sync(MONDAY, {'c-1': assessed_late('North'), 'c-2': on_plan('South')})
+        self.sync(MONDAY, {'c-1': assessed_late('North'), 'c-2': on_plan('South')}, time='T19:00')
         self.assertNotIn('OUT OF DATE', self.show(TUESDAY))
         parts = flat(self.show('2026-11-11', status=1)).split('OUT OF DATE')
         self.assertEqual([('North:' in part, 'South:' in part) for part in parts],
@@ -443,7 +443,7 @@ class Command(unittest.TestCase):
                          [('c-1', '2026-08-03', 'Northfield', 'w-17')])
 
     def test_a_caseload_says_that_its_folder_is_out_of_date(self):
-        self.sync(MONDAY, {'c-1': assessed_late('North')})
+        self.sync(MONDAY, {'c-1': assessed_late('North')}, time='T19:00')
         for day, is_stale in (TUESDAY, False), ('2026-11-11', True):
             for given in self.cases, self.cases / 'c-1.json':
                 headline = safeguard.Caseload(given, year=day, today=day).answer['summary']['headline']
