@@ -625,14 +625,27 @@ is_cut (const Reader *self, const SafeguardExtractRow *row)
          || (row->n_fields <= table->columns[AT] + 1 && !is_date (row, table->columns[AT]));
 }
 
-/* Whether @line, inside a quoted note, is a whole row. Prose has a space after each comma. */
+/* Prose has a space after its first comma, which the parser drops from the cells. */
 static gboolean
-is_inner_row (Reader *self, const SafeguardExtractRow *line)
+starts_as_prose (const SafeguardExtract *lines, const SafeguardExtractRow *line)
+{
+  g_autoptr (GString) raw = g_string_new (NULL);
+
+  append_raw_line (&(Line){&(Reader){.extract = (SafeguardExtract *)lines}, line}, raw);
+
+  const char *end = strchr (raw->str, '\n');
+
+  return end != NULL && end[1] == ' ';
+}
+
+/* Whether @line, which is one of the @lines inside a quoted note, is a whole row. */
+static gboolean
+is_inner_row (Reader *self, const SafeguardExtract *lines, const SafeguardExtractRow *line)
 {
   const Table *table = &self->table;
 
   return (line->n_fields >= table->names->len || table->n_short > 0)
-         && *safeguard_extract_field (line, table->columns[TYPE]) != ' '
+         && !starts_as_prose (lines, line)
          && strchr (safeguard_extract_field (line, table->columns[RECORD]), ' ') == NULL
          && is_date (line, table->columns[AT]) && find_type (self, line)->is_known;
 }
@@ -651,7 +664,7 @@ has_swallowed_row (Reader *self, const SafeguardExtractRow *row)
   if (last == NULL || (last->fault == NULL && !is_date (last, self->table.columns[AT])))
     return FALSE;
   for (guint i = 0; i < n; i++)
-    if (is_inner_row (self, safeguard_extract_get_row (below, i)))
+    if (is_inner_row (self, below, safeguard_extract_get_row (below, i)))
       return TRUE;
 
   return FALSE;
@@ -670,7 +683,7 @@ add_swallowed_rows (Reader *self, const SafeguardExtractRow *row)
       SafeguardExtractRow line = *safeguard_extract_get_row (below, i);
 
       line.line += row->line;
-      if (is_inner_row (self, &line) || has_danger (self, &line))
+      if (is_inner_row (self, below, &line) || has_danger (self, &line))
         add_stray (self, &line, "it is inside the quotation marks of an earlier line");
     }
   self->extract = whole;
