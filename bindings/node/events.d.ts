@@ -397,6 +397,8 @@ interface Events extends
   Record<'signs-of-harm-decided', Record<'about', 'any'> & Record<'by' | 'reason', 'text'>>,
   Record<'spent', Record<'clause' | 'grant' | 'heading' | 'review', 'text'> & Record<'currency' | 'digest' | 'generated'
     | 'outcome' | 'pounds' | 'source', 'any'> & Record<'pence', 'integer'>>,
+  Record<'step-booked', Record<'cancelled', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']> &
+    Record<'for', 'date'> & Record<'step', 'text'>>,
   Record<'step-done', Record<'by' | 'step', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' | 'source',
     'any'>>,
   Record<'step-reopened', Record<'by' | 'reason' | 'step', 'text'>>,

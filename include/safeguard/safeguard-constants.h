@@ -174,6 +174,7 @@
 #define SAFEGUARD_CONCERN_EVENT_SIGNIFICANT_HARM_SUSPECTED "significant-harm-suspected"
 #define SAFEGUARD_CONCERN_EVENT_SIGNS_OF_HARM "signs-of-harm"
 #define SAFEGUARD_CONCERN_EVENT_SIGNS_OF_HARM_DECIDED "signs-of-harm-decided"
+#define SAFEGUARD_CONCERN_EVENT_STEP_BOOKED "step-booked"
 #define SAFEGUARD_CONCERN_EVENT_STEP_DONE "step-done"
 #define SAFEGUARD_CONCERN_EVENT_STEP_REOPENED "step-reopened"
 #define SAFEGUARD_CONCERN_EVENT_STRATEGY_DISCUSSION "strategy-discussion"
@@ -266,6 +267,7 @@
   "secretary-of-state-and-ofsted-notified"
 #define SAFEGUARD_INCIDENT_EVENT_SECRETARY_OF_STATE_AND_OFSTED_NOTIFIED_OF_CARE_LEAVER \
   "secretary-of-state-and-ofsted-notified-of-care-leaver"
+#define SAFEGUARD_INCIDENT_EVENT_STEP_BOOKED "step-booked"
 #define SAFEGUARD_INCIDENT_EVENT_STEP_DONE "step-done"
 #define SAFEGUARD_INCIDENT_EVENT_STEP_REOPENED "step-reopened"
 #define SAFEGUARD_INCIDENT_EVENT_VOTE "vote"
@@ -296,6 +298,7 @@
 #define SAFEGUARD_DISPUTE_EVENT_RESOLVED "resolved"
 #define SAFEGUARD_DISPUTE_EVENT_RESPONDED "responded"
 #define SAFEGUARD_DISPUTE_EVENT_RESUMED "resumed"
+#define SAFEGUARD_DISPUTE_EVENT_STEP_BOOKED "step-booked"
 #define SAFEGUARD_DISPUTE_EVENT_STEP_DONE "step-done"
 #define SAFEGUARD_DISPUTE_EVENT_WITHDRAWN "withdrawn"
 
@@ -544,6 +547,7 @@
 #define SAFEGUARD_PROCESS_EVENT_SCRUTINY_REPORTED "scrutiny-reported"
 #define SAFEGUARD_PROCESS_EVENT_SENIOR_MANAGER_INFORMED "senior-manager-informed"
 #define SAFEGUARD_PROCESS_EVENT_SOCIAL_CARE_INFORMED "social-care-informed"
+#define SAFEGUARD_PROCESS_EVENT_STEP_BOOKED "step-booked"
 #define SAFEGUARD_PROCESS_EVENT_STEP_DONE "step-done"
 #define SAFEGUARD_PROCESS_EVENT_SUPPORT_OFFERED "support-offered"
 #define SAFEGUARD_PROCESS_EVENT_TOPIC_AGREED "topic-agreed"

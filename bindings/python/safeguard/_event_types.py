@@ -399,6 +399,7 @@ EVENTS: list[tuple[str, dict[str, str]]] = [
      {'text': 'clause grant heading review',
       'any': 'currency digest generated outcome pounds source',
       'integer': 'pence'}),
+    ('step-booked', {'yes|no': 'cancelled', 'date': 'for', 'text': 'step'}),
     ('step-done', {'text': 'by step', 'any': 'currency digest generated outcome source'}),
     ('step-reopened', {'text': 'by reason step'}),
     ('strategy-discussion', {'text': 'approved-by by reason', 'list': 'covers', 'yes|no': 'enquiry warning-lifted'}),
