@@ -2,7 +2,6 @@
 /* The fields of a booking. */
 #include "safeguard-area-internal.h"
 #include "safeguard-area-event-private.h"
-#include "safeguard-bookings-private.h"
 
 static void
 add_choices (SafeguardField *step, const SafeguardPlan *plan)

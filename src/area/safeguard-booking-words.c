@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Puts bookings into the words of a checklist and the notices of its summary. */
 #include "safeguard-area-internal.h"
-#include "safeguard-bookings-private.h"
 
 #include "safeguard-clock-private.h"
 #include "safeguard-join-private.h"

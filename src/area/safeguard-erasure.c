@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Erasing an event. This is the only change that rewrites stored events. */
 #include "safeguard-area-internal.h"
-#include "safeguard-bookings-private.h"
 #include "safeguard-area-event-private.h"
 
 #include <string.h>

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* A result's due dates and next steps, from its ranked checklist. */
 #include "safeguard-area-internal.h"
-#include "safeguard-bookings-private.h"
 
 #include "safeguard-clock-private.h"
 #include "safeguard-lazy-table-private.h"

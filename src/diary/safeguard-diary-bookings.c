@@ -2,7 +2,7 @@
 /* Gives each booking its own calendar event, beside that of the due date. */
 #include "safeguard-diary-checklist-private.h"
 
-#include "area/safeguard-bookings-private.h"
+#include "area/safeguard-plan-private.h"
 #include "area/safeguard-result-private.h"
 #include "safeguard-agreed-date-private.h"
 #include "safeguard-policy-private.h"

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Asks another agency to chase a conference that social care has not held in time. */
 #include "safeguard-concern-internal.h"
-#include "area/safeguard-bookings-private.h"
 #include "kinds/common/safeguard-acts-private.h"
 
 /* After the due date. News takes some days to arrive, and more to be typed. */
