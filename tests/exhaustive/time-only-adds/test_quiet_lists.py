@@ -78,6 +78,11 @@ def list_rows(keeper, age, start, entries):
 
 
 class QuietListsTest(unittest.TestCase):
+    def test_a_conference_that_never_happens_is_pressing(self):
+        for keeper in 'safeguarding-lead', 'nurse':
+            with self.subTest(keeper):
+                self.assertTrue(any(map(is_pressing, list_rows(keeper, 9, 0, CONFERENCE))))
+
     def test_a_list_gains_under_two_rows_and_almost_none_for_today(self):
         for keeper, children in ('safeguarding-lead', SCHOOL), ('nurse', NURSE):
             with self.subTest(keeper):
@@ -86,7 +91,6 @@ class QuietListsTest(unittest.TestCase):
                 n_pressing = sum(map(is_pressing, rows))
                 print(f'{keeper}: {len(children)} children on {len(MORNINGS)} mornings have {len(rows)} rows, '
                       f'of which {len(chases)} are chases and {n_pressing} are pressing')
-                self.assertTrue(rows)
                 self.assertLess(len(chases), 2 * len(MORNINGS))
                 self.assertLess(len(rows), len(children) * len(MORNINGS) / 3)
                 self.assertLessEqual(n_pressing, 1)  # A school can miss the news of one conference in its summer holiday.

@@ -10,6 +10,7 @@ import random
 import re
 import unittest
 from datetime import date, timedelta
+from itertools import islice
 
 from history import KINDS, OPEN, History, Setting
 from readings import Reading, day_of, say_day
@@ -53,6 +54,7 @@ def list_walked(kind):
         rng = random.Random(f'{SEED} {kind} {area}')
         seen = [history for history in walk(Setting(area), kind, rng) if history.entries and history.council == area]
         yield from rng.sample(seen, min(2, len(seen)))
+        yield from islice((history for history in seen if list_dated(Reading(history))), 1)
 
 
 def list_dated(reading):
