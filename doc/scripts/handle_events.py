@@ -18,7 +18,7 @@ PAGE = pathlib.Path(__file__).resolve().parents[1] / 'reference' / 'handle-event
 INTRODUCTION = '''# The events of the handles' older calls
 
 Give these to `safeguard_record_append()`, with their keys in the payload as a JSON object. The event itself has
-the date, the id and `by`. [The older calls](older-calls.md) have examples, and [the event reference](events.md) gives the
+the date, the id and `by`. [Their page](older-calls.md) has examples, and [the event reference](events.md) gives the
 meaning of most events and keys. Some keys matter only to a record's checklist or documents.
 
 The table is for the national rules and the model arrangements. An area's packs can add events and clocks. Keys in

@@ -51,7 +51,7 @@ def plain(fields):
 
 
 def from_python(source, run):
-    found, add = {}, AreaRecord.add
+    found, add, ask = {}, AreaRecord.add, safeguard.Thresholds.ask
 
     def list_entries(record):
         return found.setdefault(id(record), (record, record.kind, []))[2]
@@ -61,6 +61,11 @@ def from_python(source, run):
         list_entries(self).append((type_, {'id': event, **plain({**(fields or {}), **named})}))
         return event
 
+    def asking(self, events, *rest):
+        found[id(events)] = (events, 'concern', [(one['type'], {key: one[key] for key in one if key != 'type'})
+                                                 for one in events])
+        return ask(self, events, *rest)
+
     def importing(self, *given, real=AreaRecord.import_extract):
         before = len(json.loads(self.to_json())['events'])
         done = real(self, *given)
@@ -69,12 +74,12 @@ def from_python(source, run):
             list_entries(self).append((event['type'], kept))
         return done
     real = AreaRecord.import_extract
-    AreaRecord.add, AreaRecord.import_extract = adding, importing
+    AreaRecord.add, AreaRecord.import_extract, safeguard.Thresholds.ask = adding, importing, asking
     try:
         with contextlib.redirect_stdout(io.StringIO()):
             run()
     finally:
-        AreaRecord.add, AreaRecord.import_extract = add, real
+        AreaRecord.add, AreaRecord.import_extract, safeguard.Thresholds.ask = add, real, ask
     return [(source, kind, entries) for _, kind, entries in found.values()]
 
 

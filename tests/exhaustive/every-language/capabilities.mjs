@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // Uses each capability in test_capabilities.py, in GJS or Node.js. Usage: capabilities.mjs MODULE
-/* global ARGV, print, process */
+/* global ARGV, print */
 const isGjs = typeof ARGV !== 'undefined';
 const [library] = isGjs ? ARGV : process.argv.slice(2);
 const loaded = await import(library), Safeguard = isGjs ? loaded.default : loaded;

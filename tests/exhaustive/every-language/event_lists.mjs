@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // Asks a handle about each list of events, in GJS or Node.js. Usage: event_lists.mjs MODULE CASES
-/* global ARGV, print, process */
+/* global ARGV, print */
 const isGjs = typeof ARGV !== 'undefined';
 const [library, cases] = isGjs ? ARGV : process.argv.slice(2);
 const loaded = await import(library), Safeguard = isGjs ? loaded.default : loaded;

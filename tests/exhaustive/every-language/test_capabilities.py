@@ -3,8 +3,8 @@
 
 Usage: test_capabilities.py C-PROGRAM
 
-A new capability needs a row in CAPABILITIES, and a line in capabilities.c, capabilities.py and capabilities.mjs. It also
-needs one in ask_server() or NO_ROUTE. Each starts from a concern in Leeds that was referred on 3 August 2026.
+A new capability needs a row in CAPABILITIES, and a line in capabilities.c, capabilities.py and capabilities.mjs.
+It also needs one in ask_server() or NO_ROUTE. Each starts from a concern in Leeds that was referred on 3 August 2026.
 """
 import json
 import os
@@ -62,7 +62,8 @@ CAPABILITIES = {
     'teams': ('', 'North'),
 }
 # The server has no files or handles, and no route for these tools.
-NO_ROUTE = {'ask', 'start', 'save', 'typed copy', 'extract', 'year', 'report', 'board paper', 'caseload', 'sync a folder'}
+NO_ROUTE = {'ask', 'start', 'save', 'typed copy', 'extract', 'year', 'report', 'board paper', 'caseload',
+            'sync a folder'}
 
 
 def ask_server(host):
@@ -109,8 +110,8 @@ def run_in_new_folder(command):
     with tempfile.TemporaryDirectory() as folder:
         for name in ('bank.yaml', 'april.csv', 'census.xml'):
             shutil.copy(FILES / name, folder)
-        pathlib.Path(folder, 'rows.csv').write_text(
-            'record,id,type,at,x-team\n' + ''.join(f'c-{n},r{n},referral-received,2026-08-03,North\n' for n in range(3)))
+        pathlib.Path(folder, 'rows.csv').write_text('record,id,type,at,x-team\n' + ''.join(
+            f'c-{n},r{n},referral-received,2026-08-03,North\n' for n in range(3)))
         return languages.run(command, folder=folder)
 
 
@@ -120,8 +121,9 @@ def list_node_methods():
                '  for (let at = s[name].prototype; at !== Object.prototype; at = Object.getPrototypeOf(at))'
                '    Object.getOwnPropertyNames(at).forEach(one => names.add(one));'
                'console.log([...names].join(" "))')
-    names = subprocess.check_output([os.environ['NODE'], '-e', program, os.environ['SAFEGUARD_NODE']], text=True).split()
-    return {re.sub('[A-Z]+', lambda capitals: f'_{capitals[0].lower()}', name) for name in names} - {'constructor'}
+    names = subprocess.check_output([os.environ['NODE'], '-e', program, os.environ['SAFEGUARD_NODE']], text=True)
+    return {re.sub('[A-Z]+', lambda capitals: f'_{capitals[0].lower()}', name)
+            for name in names.split() if name != 'constructor'}
 
 
 class CapabilitiesTest(unittest.TestCase):
@@ -142,7 +144,8 @@ class CapabilitiesTest(unittest.TestCase):
         with server.Server() as host:
             paths = host.ask('/openapi.json').json['paths']
         names = {
-            'HTTP': {re.sub('^/v1/(records/)?', '', path).replace('-', '_') for path in paths if path.startswith('/v1/')},
+            'HTTP': {re.sub('^/v1/(records/)?', '', path).replace('-', '_')
+                     for path in paths if path.startswith('/v1/')},
             'C': {re.sub('^(get|dup)_', '', method.get_name())
                   for klass in (Safeguard.Area, Safeguard.AreaRecord) for method in klass.__info__.get_methods()},
             'import safeguard': {name for klass in ('Area', 'AreaRecord', *HANDLES)
