@@ -12,6 +12,7 @@ safeguard_sources += files(
   'safeguard-clock-national.c',
   'safeguard-clock-remarks.c',
   'safeguard-clock-rounds.c',
+  'safeguard-yearly-rounds.c',
   'safeguard-clock-start.c',
   'safeguard-clock-write.c',
   'safeguard-clock.c',

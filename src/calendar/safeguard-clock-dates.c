@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "safeguard-clock-rounds-private.h"
+
 /* Something that stops or resumes the clock. */
 typedef struct
 {
@@ -165,8 +167,15 @@ find_day (const SafeguardCircumstances *self,
           GError **error)
 {
   SafeguardCalendar *calendar = safeguard_timescales_peek_calendar (self->set);
+  g_autoptr (GArray) met = rule->repeats.kind == SAFEGUARD_REPEATS_YEARLY && rounds > 0
+                               ? safeguard_yearly_rounds_list_met (self, rule, start)
+                               : NULL;
+  SafeguardMoment counted
+      = met != NULL && met->len > 0
+            ? safeguard_moment_from_day (g_array_index (met, SafeguardDayNumber, met->len - 1))
+            : *last;
 
-  if (!safeguard_reckon_due (rule, calendar, start, rounds, last, self->at, out, error))
+  if (!safeguard_reckon_due (rule, calendar, start, rounds, &counted, self->at, out, error))
     return FALSE;
   stay_with_missed_period (self, rule, start, out);
 

@@ -3,6 +3,13 @@
 
 #include "safeguard-clock-private.h"
 
+/* An event whose date is the first from which a record would show each round of a duty. */
+#define SAFEGUARD_EVENT_ROUNDS_BEGIN "rounds-begin"
+/* The field in which an entry for a yearly duty can name the due date that it meets. */
+#define SAFEGUARD_FIELD_ROUND "due"
+/* Two entries for a yearly duty that are this close are about the same piece of work. */
+#define SAFEGUARD_MAX_DAYS_BETWEEN_REPEATS 31
+
 /* How often a recurring duty was due in a period, and how often it was done. */
 typedef struct
 {
@@ -20,3 +27,14 @@ gboolean safeguard_clock_count_rounds (const SafeguardClock *self,
                                        SafeguardDayNumber from,
                                        SafeguardDayNumber to,
                                        SafeguardRounds *out);
+/* Such as "3 of 4 meetings in the year from 1 July 2026", for the period that ends on the due date.
+ * Returns NULL unless the duty is due a number of times in each period. (transfer full) */
+char *safeguard_clock_say_count (const SafeguardClock *self, gboolean is_meeting);
+
+/* --- safeguard-yearly-rounds.c */
+
+/* For each completion of a yearly duty, a date whose nearest due date is the one that it meets.
+ * They are in order. (transfer full): of SafeguardDayNumber */
+GArray *safeguard_yearly_rounds_list_met (const SafeguardCircumstances *circumstances,
+                                          const SafeguardTimescaleRule *rule,
+                                          const SafeguardMoment *start);

@@ -168,7 +168,10 @@ safeguard_clock_count_rounds (const SafeguardClock *self,
 
   /* A day is over when the next begins. */
   SafeguardDayNumber over = safeguard_moment_from_instant (at).day - 1;
-  g_autoptr (GArray) done = list_done (self);
+  g_autoptr (GArray) done
+      = rule->repeats.kind == SAFEGUARD_REPEATS_YEARLY
+            ? safeguard_yearly_rounds_list_met (self->circumstances, rule, &self->started)
+            : list_done (self);
   const Count count = {
       .clock = self, .done = done, .from = from, .to = to != 0 ? MIN (to, over) : over, .out = out};
   /* If the start is unknown, the rounds begin with the first completion. */
@@ -193,4 +196,26 @@ safeguard_clock_count_rounds (const SafeguardClock *self,
     count_from_last (&count, due, from_first ? start.day : start.day - 1);
 
   return out->due > 0;
+}
+
+char *
+safeguard_clock_say_count (const SafeguardClock *self, gboolean is_meeting)
+{
+  const SafeguardRepeats *repeats = &self->rule->repeats;
+  SafeguardDayNumber last = self->dates.due.day;
+
+  if (repeats->kind != SAFEGUARD_REPEATS_TIMES_PER || last == 0
+      || safeguard_reckon_is_planned (self->rule, last))
+    return NULL;
+
+  SafeguardDayNumber first = safeguard_reckon_add_calendar (last + 1, &repeats->every, -1);
+  const char *noun = !is_meeting ? "" : repeats->times == 1 ? " meeting" : " meetings";
+  guint year, month, day;
+
+  safeguard_day_number_to_ymd (first, &year, &month, &day);
+
+  return g_strdup_printf (
+      "%u of %u%s in the %s from %u %s %u",
+      safeguard_circumstances_count_met (self->circumstances, self->rule, first, last),
+      repeats->times, noun, repeats->period, day, safeguard_months[month - 1], year);
 }

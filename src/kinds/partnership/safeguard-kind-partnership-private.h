@@ -16,3 +16,6 @@ safeguard_duties_describe (const SafeguardContext *context, const char *type, GE
 const char *safeguard_duty_item_get_id (const SafeguardPlan *plan, SafeguardChecklistItem *item);
 /* Such as "Overdue". */
 const char *safeguard_duty_item_describe_state (const SafeguardItemParts *item);
+/* Such as "3 of 4 meetings in the year from 1 July 2026". @clock is an item's, and may be NULL.
+ * (transfer full) (nullable) */
+char *safeguard_duty_item_say_count (SafeguardResult *result, const SafeguardClock *clock);

@@ -226,7 +226,7 @@ check (const SafeguardContext *context,
 
   /* A pack may give its own meaning to these fields. */
   if (type == ABOUT_DUTY)
-    return TRUE;
+    return safeguard_duties_check (context, event, error);
 
   /* A new member says which of the area's roles it has. */
   const char *role

@@ -31,6 +31,8 @@ gboolean safeguard_duties_evaluate (SafeguardResult *result,
                                     const GPtrArray *events,
                                     SafeguardDayNumber since,
                                     GError **error);
+gboolean
+safeguard_duties_check (const SafeguardContext *context, SafeguardEvent *event, GError **error);
 void safeguard_duties_propose (SafeguardPlan *plan);
 /* The fields of `redated`. (transfer full) */
 SafeguardFields *safeguard_duties_describe_new_date (const SafeguardContext *context,

@@ -389,14 +389,27 @@ safeguard_year_report_missed_meetings (const SafeguardYearAsked *asked, GPtrArra
 /* --- the table, and the dates to come */
 
 static void
-put_row (SafeguardListing *listing, const Duty *duty, SafeguardDayNumber due, const char *note)
+put_row (SafeguardListing *listing,
+         const Duty *duty,
+         SafeguardDayNumber due,
+         const char *count,
+         const char *note)
 {
   safeguard_listing_put_text (listing, safeguard_clock_get_name (duty->clock));
   safeguard_listing_put_text (listing, duty->holder);
   safeguard_listing_put_text (listing, safeguard_clock_get_limit (duty->clock));
   safeguard_listing_put_day (listing, due);
   safeguard_listing_put_text (listing, note);
+  safeguard_listing_put_text (listing, count);
   safeguard_listing_put_text (listing, NULL);
+}
+
+/* NULL unless the group's meetings are stored, because nothing else would show them. (transfer
+ * full) */
+static char *
+count_meetings (const Duty *duty)
+{
+  return duty->group != NULL ? safeguard_clock_say_count (duty->clock, TRUE) : NULL;
 }
 
 /* Leaves out @listed, which the record's own row shows as overdue. */
@@ -412,7 +425,7 @@ put_missed (const Duties *self,
   if (rounds.missed != NULL)
     SAFEGUARD_ARRAY_FOREACH (SafeguardDayNumber, due, rounds.missed)
       if (*due != listed)
-        put_row (listing, duty, *due, duty->is_assumed ? "May have been missed" : "Missed");
+        put_row (listing, duty, *due, NULL, duty->is_assumed ? "May have been missed" : "Missed");
 }
 
 static void
@@ -434,12 +447,18 @@ put_recorded (const Duties *self, const Recorded *one, SafeguardListing *listing
     return;
   if (duty != NULL)
     put_missed (self, duty, item->due, listing);
+
+  g_autofree char *count = duty != NULL && duty->group != NULL
+                               ? count_meetings (duty)
+                               : safeguard_duty_item_say_count (one->stored->result, item->clock);
+
   safeguard_listing_put_text (listing, item->name);
   safeguard_listing_put_text (listing,
                               safeguard_year_records_find_name (asked->records, item->who));
   safeguard_listing_put_text (listing, NULL);
   safeguard_listing_put_day (listing, item->due);
   safeguard_listing_put_text (listing, safeguard_duty_item_describe_state (item));
+  safeguard_listing_put_text (listing, count);
   safeguard_year_put_place (listing, &one->stored->at);
 }
 
@@ -452,6 +471,7 @@ safeguard_year_list_duties (const SafeguardYearAsked *asked)
       {"limit", "Timescale", SAFEGUARD_COLUMN_TEXT},
       {"due", "Next due", SAFEGUARD_COLUMN_DAY},
       {"note", "Note", SAFEGUARD_COLUMN_TEXT},
+      {"count", "Recorded", SAFEGUARD_COLUMN_TEXT},
       SAFEGUARD_YEAR_PLACE,
       {NULL},
   };
@@ -464,8 +484,11 @@ safeguard_year_list_duties (const SafeguardYearAsked *asked)
     {
       if (!duty->is_asked_for || duty->is_dated_by_record)
         continue;
+
+      g_autofree char *count = count_meetings (duty);
+
       put_missed (&all, duty, 0, listing);
-      put_row (listing, duty, duty->next,
+      put_row (listing, duty, duty->next, count,
                duty->next == 0    ? "the documents do not set a date"
                : duty->is_assumed ? "this date is assumed, because no document sets one"
                                   : NULL);
