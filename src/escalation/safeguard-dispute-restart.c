@@ -14,6 +14,12 @@ get_visit (SafeguardProceedingRuling *self, guint index)
   return &g_array_index (self->progress->visits, SafeguardVisit, index);
 }
 
+static gboolean
+starts_again (const SafeguardVisit *visit)
+{
+  return visit->is_reopening || safeguard_event_is_of_type (visit->event, "raised");
+}
+
 /* Whether an event of @type marks a move between stages. Those that the rules derive, such as
  * "entered-STAGE", are not acts. */
 static gboolean
@@ -125,8 +131,7 @@ safeguard_dispute_restart_stages (SafeguardProceedingRuling *self)
           const SafeguardVisit *visit = get_visit (self, i);
 
           /* Every timescale has already started again after a closure. */
-          if (visit->is_reopening
-              || g_str_equal (safeguard_event_get_event_type (visit->event), "raised"))
+          if (starts_again (visit))
             n_stays = 0;
           if (visit->stage != stage)
             continue;
@@ -136,4 +141,70 @@ safeguard_dispute_restart_stages (SafeguardProceedingRuling *self)
       for (guint i = 0; n_stays > 1 && i < ids->len; i++)
         restart (self, g_array_index (ids, const char *, i), last);
     }
+}
+
+/* --- the stays before a reopening */
+
+/* Each reopening costs another pass over the events. */
+constexpr guint MAX_KEPT_REOPENINGS = 20;
+
+/* The result for the events of @dispute that come before @end. (transfer full) */
+static SafeguardProceedingRuling *
+evaluate_before (SafeguardProceedingRuling *self, SafeguardDispute *dispute, SafeguardEvent *end)
+{
+  SafeguardRecord *whole = SAFEGUARD_RECORD (dispute);
+  g_autoptr (SafeguardDispute) part = g_object_new (SAFEGUARD_TYPE_DISPUTE, NULL);
+  SafeguardProceedingRuling *earlier = g_object_new (SAFEGUARD_TYPE_DISPUTE_RULING, NULL);
+  g_autofree guint *order = safeguard_record_order (whole);
+  guint n = safeguard_record_get_n_events (whole);
+
+  safeguard_proceeding_copy (SAFEGUARD_PROCEEDING (part), SAFEGUARD_PROCEEDING (dispute));
+  for (guint i = 0; i < n && safeguard_record_peek_event (whole, order[i]) != end; i++)
+    safeguard_record_store (SAFEGUARD_RECORD (part), safeguard_record_peek_event (whole, order[i]));
+  safeguard_proceeding_ruling_set_up (earlier, self->procedure, SAFEGUARD_PROCEEDING (part),
+                                      SAFEGUARD_RULING (self)->at);
+  safeguard_dispute_restart_stages (earlier);
+
+  return earlier;
+}
+
+void
+safeguard_dispute_keep_earlier_clocks (SafeguardDisputeRuling *self, SafeguardDispute *dispute)
+{
+  SafeguardProceedingRuling *ruling = SAFEGUARD_PROCEEDING_RULING (self);
+
+  for (guint i = 1; i < ruling->progress->visits->len; i++)
+    {
+      if (!starts_again (get_visit (ruling, i)))
+        continue;
+      if (self->before_reopenings == NULL)
+        self->before_reopenings = g_ptr_array_new_with_free_func (g_object_unref);
+      if (self->before_reopenings->len == MAX_KEPT_REOPENINGS)
+        return;
+      g_ptr_array_add (self->before_reopenings,
+                       evaluate_before (ruling, dispute, get_visit (ruling, i)->event));
+    }
+}
+
+const GPtrArray *
+safeguard_dispute_ruling_peek_clocks_of (SafeguardDisputeRuling *self, const SafeguardVisit *visit)
+{
+  SafeguardProceedingRuling *ruling = SAFEGUARD_PROCEEDING_RULING (self);
+  guint index = (guint)(visit - get_visit (ruling, 0)), n_before = 0;
+
+  if (self->before_reopenings == NULL)
+    return ruling->clocks.clocks;
+
+  guint next = index + 1;
+
+  while (next < ruling->progress->visits->len && !starts_again (get_visit (ruling, next)))
+    next++;
+  if (next == ruling->progress->visits->len)
+    return ruling->clocks.clocks;
+  for (guint i = 1; i <= index && n_before < MAX_KEPT_REOPENINGS; i++)
+    n_before += starts_again (get_visit (ruling, i));
+
+  return n_before < self->before_reopenings->len
+             ? SAFEGUARD_PROCEEDING_RULING (self->before_reopenings->pdata[n_before])->clocks.clocks
+             : NULL;
 }

@@ -84,6 +84,8 @@ struct _SafeguardDisputeRuling
   gboolean events_from_note;
   const SafeguardFurtherStep *referral; /* to the Secretary of State, once it is made; or NULL */
   SafeguardDayNumber adopted_from; /* when the area's adopted rules start, if that is later; or 0 */
+  /* A SafeguardProceedingRuling for the events before each reopening, in order; or NULL. */
+  GPtrArray *before_reopenings;
 };
 
 struct _SafeguardDisputeRulingClass

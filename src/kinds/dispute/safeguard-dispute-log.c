@@ -352,10 +352,11 @@ replaces_clock (const Reader *self, const SafeguardClock *clock, SafeguardClock 
 static SafeguardClock *
 find_clock (const Reader *self, const SafeguardStageRule *rule, const SafeguardVisit *visit)
 {
-  const GPtrArray *clocks = self->ruling->clocks.clocks;
+  const GPtrArray *clocks
+      = safeguard_dispute_ruling_peek_clocks_of (SAFEGUARD_DISPUTE_RULING (self->ruling), visit);
   SafeguardClock *found = NULL;
 
-  for (guint i = 0; i < rule->clocks->len; i++)
+  for (guint i = 0; clocks != NULL && i < rule->clocks->len; i++)
     for (guint j = 0; j < clocks->len; j++)
       {
         SafeguardClock *clock = clocks->pdata[j];
@@ -403,19 +404,6 @@ name_sides (const Reader *self, SafeguardDisputeStage *stage)
   g_ptr_array_set_size (stage->others, 0);
   g_ptr_array_extend (stage->others, stage->awaited, NULL, NULL);
   stage->respondents = keep (self->log, safeguard_dispute_join_names (stage->awaited));
-}
-
-/* The timescales start again, so they no longer describe the earlier stages. */
-static void
-reopen (SafeguardDisputeLog *log, SafeguardEvent *event)
-{
-  log->reopened_by = event;
-  for (SafeguardDisputeStage *stage = get_last (log);; stage--)
-    {
-      stage->clock = NULL;
-      if (stage->is_first || stage->is_reopening)
-        return;
-    }
 }
 
 /* @visit is NULL for a stage that the rules do not know of. */
@@ -472,7 +460,7 @@ begin_stage (Reader *self,
   if (stage.is_raised_again)
     self->log->raised_again_by = event;
   if (stage.is_reopening)
-    reopen (self->log, event);
+    self->log->reopened_by = event;
   name_sides (self, &stage);
   g_array_append_val (self->log->stages, stage);
 }
