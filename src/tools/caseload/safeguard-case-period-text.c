@@ -75,10 +75,16 @@ static gboolean
 read_half (const char *text, SafeguardCaseYear *days)
 {
   g_auto (GStrv) parts = match ("^(.*?)[- ]*h([12])$", text);
+  g_auto (GStrv) turned = match ("^h([12])[- ]+(.*)$", text);
   gint year;
 
-  return parts != NULL && safeguard_financial_year_parse (parts[1], &year, NULL)
-         && set_months (days, year, *parts[2] == '1' ? 4 : 10, 6);
+  if (parts == NULL && turned == NULL)
+    return FALSE;
+
+  const char *half = parts != NULL ? parts[2] : turned[1];
+
+  return safeguard_financial_year_parse (parts != NULL ? parts[1] : turned[2], &year, NULL)
+         && set_months (days, year, *half == '1' ? 4 : 10, 6);
 }
 
 /* A year comes before a month, so "2011-12" is the year to March 2012. */

@@ -5,27 +5,41 @@
 
 #include "safeguard-ledger-private.h"
 
-/* Returns the quarter at the end of the text, from 1, or 0. @length gets the length before it. */
+/* The number in a word such as "Q3" at the start of @text, or 0. */
 static guint
-find_quarter (const char *said, gsize *length)
+read_quarter (const char *text)
 {
-  gsize n = *length;
+  return g_ascii_toupper (text[0]) == 'Q' && text[1] >= '1' && text[1] <= '4'
+             ? (guint)(text[1] - '0')
+             : 0;
+}
 
-  if (n < 2 || g_ascii_toupper (said[n - 2]) != 'Q' || said[n - 1] < '1' || said[n - 1] > '4')
-    return 0;
-  for (*length = n - 2; *length > 0 && strchr (" -", said[*length - 1]) != NULL;)
-    (*length)--;
+/* Returns the text without the quarter at its start or end. @quarter gets that, from 1, or 0.
+ * (transfer full) */
+static char *
+split_quarter (const char *said, guint *quarter)
+{
+  static const char separators[] = " -,";
+  gsize length = strlen (said);
 
-  return (guint)(said[n - 1] - '0');
+  *quarter = read_quarter (said);
+  if (*quarter != 0 && strspn (said + 2, separators) > 0)
+    return g_strdup (said + 2 + strspn (said + 2, separators));
+  *quarter = length >= 2 ? read_quarter (said + length - 2) : 0;
+  if (*quarter == 0)
+    return g_strdup (said);
+  for (length -= 2; length > 0 && strchr (separators, said[length - 1]) != NULL;)
+    length--;
+
+  return g_strndup (said, length);
 }
 
 gboolean
 safeguard_case_period_read (const char *said, SafeguardCaseYear *period, GError **error)
 {
   SafeguardMoment moment;
-  gsize length = strlen (said);
-  guint quarter = find_quarter (said, &length);
-  g_autofree char *whole = g_strndup (said, length);
+  guint quarter;
+  g_autofree char *whole = split_quarter (said, &quarter);
   gint year;
 
   if (safeguard_moment_parse (said, NULL, &moment, NULL))
