@@ -124,6 +124,8 @@ static const char styles[] = SAFEGUARD_DOCX_DECLARATION
   STYLE ("TableHeading", "Table Heading", "TableText", CELL, "<w:b/>" SIZE (20))
   STYLE ("SmallTableText", "Small Table Text", "SmallTableText", CELL, SIZE (16))
   STYLE ("SmallTableHeading", "Small Table Heading", "SmallTableText", CELL, "<w:b/>" SIZE (16))
+  STYLE ("TinyTableText", "Tiny Table Text", "TinyTableText", CELL, SIZE (13))
+  STYLE ("TinyTableHeading", "Tiny Table Heading", "TinyTableText", CELL, "<w:b/>" SIZE (13))
   STYLE ("TableGap", "Table Gap", "Normal", SPACING (0, 0), SIZE (12))
   STYLE ("Footer", "footer", "Footer",
          "<w:tabs><w:tab w:val='right' w:pos='" G_STRINGIFY (SAFEGUARD_DOCX_TEXT_WIDTH) "'/></w:tabs>" SPACING (0, 0),

@@ -19,13 +19,8 @@
 /* A row with more bytes than this in a cell may be split between pages. */
 #define MAX_UNSPLIT_LENGTH 400
 
-/* The width of a typical character in a table, of the two margins of a cell, and the most that
- * one word or one line can ask for. */
-#define CHARACTER_WIDTH 116
-#define SMALL_CHARACTER_WIDTH 93
+/* The two margins of a cell, and a little to spare. */
 #define CELL_MARGINS 220
-#define MAX_WORD_LENGTH 18
-#define MAX_LINE_LENGTH 60
 
 typedef enum
 {
@@ -185,84 +180,137 @@ add_chart (GString *xml, const SafeguardPaperBlock *block, Layout layout)
 
 /* --- column widths */
 
+/* Text is measured in ems. The font is Arial, but a computer without it may use one as wide as
+ * DejaVu Sans, so a word gets enough room for that. */
+
 #define MAX_ROOMY_COLUMNS 4
-#define MAX_UNBROKEN_LENGTH 14
+/* The most that one word or one line can ask for, and the longest line that is kept whole. */
+#define MAX_WORD_WIDTH 14.0
+#define MAX_LINE_WIDTH 35.0
+#define MAX_UNBROKEN_WIDTH 9.0
 
 typedef struct
 {
-  guint word, line; /* the longest of each, in characters */
+  const char *plain, *bold; /* styles */
+  guint em;                 /* in twips */
+} TypeSize;
+
+/* The largest comes first. */
+static const TypeSize type_sizes[] = {{"TableText", "TableHeading", 200},
+                                      {"SmallTableText", "SmallTableHeading", 160},
+                                      {"TinyTableText", "TinyTableHeading", 130}};
+
+typedef struct
+{
+  double word, line; /* the widest of each */
 } Extent;
 
-static void
-measure (Extent *extent, const char *text, gboolean can_wrap)
+static double
+measure_character (char c, gboolean is_bold)
 {
-  guint word = 0, line = 0;
+  double bold = strchr (" .,'ijlI", c) != NULL     ? 0.38
+                : strchr ("frt()-/:;*", c) != NULL ? 0.5
+                : strchr ("mwMW%@", c) != NULL     ? 1.05
+                : g_ascii_isupper (c)              ? 0.82
+                                                   : 0.71;
 
-  for (const guchar *at = (const guchar *)text; *at != '\0'; at++)
+  return is_bold ? bold : bold * 0.92;
+}
+
+static void
+measure (Extent *extent, const char *text, gboolean is_bold, gboolean can_wrap)
+{
+  double word = 0, line = 0;
+
+  for (const char *at = text; *at != '\0'; at++)
     {
       if ((*at & 0xC0) == 0x80) /* continues a character */
         continue;
-      word = can_wrap && g_ascii_isspace (*at) ? 0 : word + 1;
-      line = *at == '\n' ? 0 : line + 1;
-      extent->word = MAX (extent->word, MIN (word, MAX_WORD_LENGTH));
-      extent->line = MAX (extent->line, MIN (line, MAX_LINE_LENGTH));
+
+      double width = measure_character (*at, is_bold);
+
+      word = can_wrap && g_ascii_isspace (*at) ? 0 : word + width;
+      line = *at == '\n' ? 0 : line + width;
+      extent->word = MAX (extent->word, MIN (word, MAX_WORD_WIDTH));
+      extent->line = MAX (extent->line, MIN (line, MAX_LINE_WIDTH));
     }
 }
 
 static Extent
-measure_column (const SafeguardListing *table, guint column)
+measure_column (const SafeguardPaperBlock *block, guint column)
 {
+  const SafeguardListing *table = block->table;
+  guint n_rows = safeguard_listing_get_n_rows (table);
   gboolean can_wrap
       = g_array_index (table->columns, SafeguardListingColumn, column).type != SAFEGUARD_COLUMN_DAY;
-  Extent extent = {2, 2};
+  Extent extent = {1, 1};
 
-  measure (&extent, safeguard_paper_get_heading (table, column), TRUE);
-  extent.word++; /* a heading is bold, and so wider */
-  extent.line++;
-  for (guint row = 0; row < safeguard_listing_get_n_rows (table); row++)
+  measure (&extent, safeguard_paper_get_heading (table, column), TRUE, TRUE);
+  for (guint row = 0; row < n_rows; row++)
     {
       g_autofree char *text = safeguard_paper_format_cell (table, row, column);
 
-      measure (&extent, text,
+      measure (&extent, text, block->has_total && row + 1 == n_rows,
                can_wrap || !safeguard_listing_read_cell (table, row, column).has_number);
     }
   /* Breaking a short name saves little room, and makes every row taller. */
-  if (table->columns->len <= MAX_ROOMY_COLUMNS && extent.line <= MAX_UNBROKEN_LENGTH)
-    extent.word = ++extent.line;
+  if (table->columns->len <= MAX_ROOMY_COLUMNS && extent.line <= MAX_UNBROKEN_WIDTH)
+    extent.word = extent.line;
 
   return extent;
 }
 
-/* Each column gets room for its longest word. The rest goes to the columns whose lines would wrap.
- * Returns TRUE if the table needs small type. */
+/* Uses the widths that the table asks for. Returns FALSE if a word would not fit. */
 static gboolean
-choose_widths (const SafeguardListing *table, guint *widths)
+use_own_widths (const SafeguardPaperBlock *block,
+                const Extent *extents,
+                const TypeSize *size,
+                guint *widths)
 {
-  guint n = table->columns->len;
+  for (guint i = 0; i < block->table->columns->len; i++)
+    {
+      widths[i] = SAFEGUARD_DOCX_TEXT_WIDTH * block->per_cents[i] / 100;
+      if (extents[i].word * size->em + CELL_MARGINS > widths[i])
+        return FALSE;
+    }
+
+  return TRUE;
+}
+
+/* Each column gets room for its longest word. The rest goes to the columns whose lines would wrap.
+ * Returns the largest type in which the words fit. */
+static const TypeSize *
+choose_widths (const SafeguardPaperBlock *block, guint *widths)
+{
+  guint n = block->table->columns->len;
   g_autofree Extent *extents = g_new (Extent, n);
+  const TypeSize *size = &type_sizes[block->per_cents != NULL ? 1 : 0];
   double words = 0, lines = 0;
 
   for (guint i = 0; i < n; i++)
     {
-      extents[i] = measure_column (table, i);
+      extents[i] = measure_column (block, i);
       words += extents[i].word;
       lines += extents[i].line;
     }
+  if (block->per_cents != NULL && use_own_widths (block, extents, size, widths))
+    return size;
 
   guint margins = MIN (CELL_MARGINS, SAFEGUARD_DOCX_TEXT_WIDTH / n / 2);
   double room = SAFEGUARD_DOCX_TEXT_WIDTH - n * margins;
-  gboolean is_small = words * CHARACTER_WIDTH > room;
-  double characters = room / (is_small ? SMALL_CHARACTER_WIDTH : CHARACTER_WIDTH);
-  double share = characters >= lines   ? 1
-                 : characters <= words ? 0
-                                       : (characters - words) / (lines - words);
+
+  while (words * size->em > room && size + 1 < type_sizes + G_N_ELEMENTS (type_sizes))
+    size++;
+
+  double ems = room / size->em;
+  double share = ems >= lines ? 1 : ems <= words ? 0 : (ems - words) / (lines - words);
 
   for (guint i = 0; i < n; i++)
     widths[i] = margins
                 + (guint)(room * (extents[i].word + share * (extents[i].line - extents[i].word))
                           / (words + share * (lines - words)));
 
-  return is_small;
+  return size;
 }
 
 /* --- tables */
@@ -335,12 +383,9 @@ add_table (GString *xml, const SafeguardPaperBlock *block)
   const SafeguardListing *table = block->table;
   guint n_rows = safeguard_listing_get_n_rows (table), n_columns = table->columns->len;
   g_autofree guint *widths = g_new (guint, n_columns);
-  gboolean is_small = block->per_cents != NULL || choose_widths (table, widths);
-  const char *bold = is_small ? "SmallTableHeading" : "TableHeading";
-  const char *plain = is_small ? "SmallTableText" : "TableText";
+  const TypeSize *size = choose_widths (block, widths);
+  const char *bold = size->bold, *plain = size->plain;
 
-  for (guint i = 0; block->per_cents != NULL && i < n_columns; i++)
-    widths[i] = SAFEGUARD_DOCX_TEXT_WIDTH * block->per_cents[i] / 100;
   begin_table (xml, widths, n_columns, "w:val='0020' w:firstRow='1'", table->title);
   begin_row (xml, FALSE, 0, TRUE);
   for (guint i = 0; i < n_columns; i++)

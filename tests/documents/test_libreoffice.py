@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-# Needs: soffice
+# Needs: soffice pdftotext
 """LibreOffice opens each kind of Word document and workbook, and finds every word that was written in it."""
 import re
 import subprocess
@@ -63,6 +63,23 @@ class LibreOffice(OutputTest):
 
     def test_word_documents(self):
         self.check('.docx', 'fodt', read_document)
+
+    def test_no_word_or_amount_breaks_in_a_table(self):
+        office = self.folder / 'fund'
+        office.mkdir()
+        (office / 'budget.csv').write_text('Expenditure,Budget 2025-26\nCommunications,1250500\nStaffing,2140000\n')
+        (office / 'ledger.csv').write_text('Date,Paid to or from,Category,Money in,Money out\n' + ''.join(
+            f'14/{month}/2025,Council,Contribution,1150500.00,\n15/{month}/2025,Payroll,Staffing,,1050500.00\n'
+            f'16/{month}/2025,Printers,Communications,,50500.00\n' for month in ('07', '10')))
+        path = self.out / 'paper.docx'
+        self.expect(0, 'report', str(office), '--period', '2025-26 Q3', '--output', str(path))
+        subprocess.run(['soffice', f'-env:UserInstallation={(self.folder / "profile").as_uri()}', '--headless',
+                        '--convert-to', 'pdf', '--outdir', self.out, path], check=True, capture_output=True)
+        shown = subprocess.run(['pdftotext', '-raw', path.with_suffix('.pdf'), '-'], check=True, capture_output=True,
+                               encoding='utf-8').stdout.split()
+        written = ' '.join(docx.Document(path).element.body.xpath('.//w:tc//w:t/text()')).split()
+        self.assertIn('£2,202,000.00', written)
+        self.assertEqual([word for word in written if shown.count(word) < written.count(word)], [])
 
     def test_workbooks(self):
         self.check('.xlsx', 'fods', read_workbook)
