@@ -99,7 +99,7 @@ class WithheldTest(Report):
                 'I1,01/10/2025,02/10/2025,03/10/2025,15/10/2025\n')
         for more, status in ('', 'clear'), ('I2,,,,\n', 'not-known'), ('I2,,,,\nI3,,,,\nI4,,,,\n', 'clear'):
             self.write('incidents.csv', done + more)
-            self.assertEqual(statuses(self.paper(), 'incidents'), [status])
+            self.assertEqual(statuses(self.paper(), 'incidents'), [status, 'for-information'])
             self.assertEqual(self.answer(*YEAR)['questions'], [])
 
     def test_a_misspelt_payer(self):

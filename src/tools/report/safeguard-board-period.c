@@ -88,6 +88,14 @@ safeguard_board_get_date (const SafeguardYearlyReport *report)
   return MIN (report->today, report->period.last);
 }
 
+gboolean
+safeguard_board_is_too_short (const SafeguardYearlyReport *report)
+{
+  constexpr SafeguardDayNumber longest_month = 31;
+
+  return safeguard_board_get_date (report) < report->period.first + longest_month;
+}
+
 char *
 safeguard_board_make_title (const SafeguardYearlyReport *report)
 {

@@ -2,6 +2,7 @@
 /* Actions, audits, their reports and policies that are overdue or due soon. */
 #include "safeguard-year-overview-private.h"
 #include "safeguard-year-area-records-private.h"
+#include "safeguard-year-missed-private.h"
 
 typedef struct
 {
@@ -12,6 +13,7 @@ typedef struct
   gboolean is_uncertain; /* a guess decides whether it is overdue */
   gboolean is_urgent;    /* a notification or a rapid review */
   const char *brief;     /* or NULL */
+  gboolean is_policy;
 } Owed;
 
 static void
@@ -57,24 +59,11 @@ compare_due (gconstpointer a, gconstpointer b)
   return (one->due > other->due) - (one->due < other->due);
 }
 
-/* The earliest first. (transfer full) */
-static GArray *
-find_owed (const SafeguardYearAsked *asked)
+static void
+add_audits_and_policies (const SafeguardYearAsked *asked,
+                         const SafeguardYearRecords *records,
+                         GArray *all)
 {
-  const SafeguardYearRecords *records = safeguard_year_get_cautious_records (asked->records);
-  g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
-  g_autoptr (GPtrArray) actions = safeguard_year_select_open_actions (asked);
-  SafeguardYearAsked cautious = *asked;
-  GArray *all = g_array_new (FALSE, FALSE, sizeof (Owed));
-
-  for (guint i = 0; i < actions->len; i++)
-    {
-      const SafeguardYearAction *action = actions->pdata[i];
-
-      add_owed (asked, all,
-                (Owed){"action", action->ref, action->title, NULL, action->group, action,
-                       action->due, &action->at});
-    }
   SAFEGUARD_ARRAY_FOREACH (const SafeguardYearAudit, audit, records->audits)
     {
       gboolean is_done = safeguard_year_has_come (audit->done, asked->on)
@@ -93,7 +82,48 @@ find_owed (const SafeguardYearAsked *asked)
         && safeguard_year_shares_work (asked, policy->group))
       add_owed (asked, all,
                 (Owed){"review of policy", NULL, policy->title, policy->group, policy->group, NULL,
-                       policy->due, &policy->at});
+                       policy->due, &policy->at, .is_policy = TRUE});
+}
+
+GArray *
+safeguard_year_find_overdue_rows (const SafeguardYearAsked *asked)
+{
+  const SafeguardYearRecords *records = safeguard_year_get_cautious_records (asked->records);
+  g_autoptr (GArray) all = g_array_new (FALSE, FALSE, sizeof (Owed));
+  GArray *overdue = g_array_new (FALSE, FALSE, sizeof (SafeguardYearOverdueRow));
+
+  add_audits_and_policies (asked, records, all);
+  g_array_sort (all, compare_due);
+  SAFEGUARD_ARRAY_FOREACH (const Owed, owed, all)
+    {
+      SafeguardYearOverdueRow row = {owed->is_policy, owed->due, owed->at};
+
+      if (owed->due < asked->on)
+        g_array_append_val (overdue, row);
+    }
+
+  return overdue;
+}
+
+/* The earliest first. (transfer full) */
+static GArray *
+find_owed (const SafeguardYearAsked *asked)
+{
+  const SafeguardYearRecords *records = safeguard_year_get_cautious_records (asked->records);
+  g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (GPtrArray) actions = safeguard_year_select_open_actions (asked);
+  SafeguardYearAsked cautious = *asked;
+  GArray *all = g_array_new (FALSE, FALSE, sizeof (Owed));
+
+  for (guint i = 0; i < actions->len; i++)
+    {
+      const SafeguardYearAction *action = actions->pdata[i];
+
+      add_owed (asked, all,
+                (Owed){"action", action->ref, action->title, NULL, action->group, action,
+                       action->due, &action->at});
+    }
+  add_audits_and_policies (asked, records, all);
   add_duties (asked, all, seen);
   /* A guessed date can start a timescale as well as end one, so both readings count. */
   cautious.records = records;

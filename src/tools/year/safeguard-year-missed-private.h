@@ -27,5 +27,20 @@ const char *safeguard_timed_step_get_name (SafeguardTimedStep step);
 /* The steps that are overdue on the date, that were done late from @first to that date, or that may
  * be either. (transfer full): of SafeguardYearMissed */
 GArray *safeguard_year_find_missed (const SafeguardYearAsked *asked, SafeguardDayNumber first);
+/* The last of a stored dispute's earlier stages that ended late. Its timing is NONE if there is no
+ * such stage. */
+SafeguardYearStep safeguard_year_find_late_stage (const SafeguardYearAsked *asked,
+                                                  const SafeguardYearDispute *dispute);
+
+typedef struct
+{
+  gboolean is_policy; /* its review is overdue. Otherwise it is an audit, or the audit's report */
+  SafeguardDayNumber due;
+  const SafeguardCellPlace *at;
+} SafeguardYearOverdueRow;
+
+/* The audits and policies in sheets that are overdue, or may be. The oldest is first.
+ * (transfer full): of SafeguardYearOverdueRow */
+GArray *safeguard_year_find_overdue_rows (const SafeguardYearAsked *asked);
 /* Adds a sentence about the steps of incidents that were done late since 1 April. */
 void safeguard_year_report_done_late (const SafeguardYearAsked *asked, GPtrArray *lines);

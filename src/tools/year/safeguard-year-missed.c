@@ -29,6 +29,33 @@ add_if_missed (GArray *all,
     g_array_append_val (all, one);
 }
 
+/* Whether @step was done on an unknown date, which could be @first or later. */
+static gboolean
+may_be_done_since (const SafeguardYearIncident *incident,
+                   SafeguardTimedStep step,
+                   SafeguardDayNumber first)
+{
+  const SafeguardDayNumber done[]
+      = {incident->notified, incident->rapid_review, incident->published};
+
+  for (guint later = step + 1; later < G_N_ELEMENTS (done); later++)
+    if (done[later] > SAFEGUARD_SOME_DAY && done[later] < first)
+      return FALSE;
+
+  return done[step] == SAFEGUARD_SOME_DAY;
+}
+
+/* Whether the row shows that every step was done before @first. */
+static gboolean
+was_finished_before (const SafeguardYearIncident *incident, SafeguardDayNumber first)
+{
+  for (SafeguardTimedStep step = 0; step < SAFEGUARD_TIMED_DISPUTE; step++)
+    if (may_be_done_since (incident, step, first))
+      return FALSE;
+
+  return safeguard_year_incident_is_finished (incident, first - 1);
+}
+
 static void
 add_incident (const SafeguardYearAsked *asked,
               const SafeguardYearIncident *incident,
@@ -40,12 +67,15 @@ add_incident (const SafeguardYearAsked *asked,
   if (!safeguard_year_judge_incident (asked, incident, &judged))
     return;
 
-  const SafeguardYearStep *steps[]
-      = {&judged.notification, &judged.rapid_review, &judged.local_review};
+  SafeguardYearStep *steps[] = {&judged.notification, &judged.rapid_review, &judged.local_review};
 
   for (SafeguardTimedStep step = 0; step < G_N_ELEMENTS (steps); step++)
-    add_if_missed (all, (SafeguardYearMissed){step, .ref = incident->ref, .at = &incident->at},
-                   steps[step], first);
+    {
+      steps[step]->may_be_overdue
+          |= steps[step]->due <= asked->on && may_be_done_since (incident, step, first);
+      add_if_missed (all, (SafeguardYearMissed){step, .ref = incident->ref, .at = &incident->at},
+                     steps[step], first);
+    }
   g_free (judged.note);
 }
 
@@ -57,16 +87,24 @@ add_dispute (const SafeguardYearAsked *asked,
 {
   SafeguardYearDisputeJudged judged;
 
-  if (safeguard_year_has_come (dispute->settled, first - 1)
+  /* One that was settled on an unknown date may have been open in this period. */
+  if ((dispute->settled > SAFEGUARD_SOME_DAY && dispute->settled < first)
       || !safeguard_year_judge_dispute (asked, dispute, &judged))
     return;
   /* A dispute that cannot be timed may have missed its timescale. */
   if (judged.settling.timing == SAFEGUARD_YEAR_TIMING_NONE && dispute->record == NULL)
     judged.settling.timing = SAFEGUARD_YEAR_TIMING_NOT_KNOWN;
   judged.settling.may_be_overdue = judged.settling.done == 0;
+
+  SafeguardYearStep earlier = safeguard_year_find_late_stage (asked, dispute);
+  gboolean is_late_now
+      = judged.settling.timing == SAFEGUARD_YEAR_TIMING_LATE
+        || (judged.settling.due != 0 && judged.settling.done > judged.settling.due);
+
+  /* The row gives the dates of the stage that was late. */
   add_if_missed (
       all, (SafeguardYearMissed){SAFEGUARD_TIMED_DISPUTE, .ref = dispute->ref, .at = &dispute->at},
-      &judged.settling, first);
+      !is_late_now && earlier.done >= first ? &earlier : &judged.settling, first);
   g_free (judged.stage);
   g_free (judged.note);
 }
@@ -77,7 +115,7 @@ safeguard_year_find_missed (const SafeguardYearAsked *asked, SafeguardDayNumber 
   GArray *all = g_array_new (FALSE, FALSE, sizeof (SafeguardYearMissed));
 
   SAFEGUARD_ARRAY_FOREACH (SafeguardYearIncident, incident, asked->records->incidents)
-    if (incident->record != NULL || !safeguard_year_incident_is_finished (incident, first - 1))
+    if (incident->record != NULL || !was_finished_before (incident, first))
       add_incident (asked, incident, first, all);
   SAFEGUARD_ARRAY_FOREACH (SafeguardYearDispute, dispute, asked->records->disputes)
     add_dispute (asked, dispute, first, all);

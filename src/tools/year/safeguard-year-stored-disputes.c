@@ -6,6 +6,7 @@
 #include "area/safeguard-plan-private.h"
 #include "kinds/dispute/safeguard-kind-dispute-private.h"
 #include "safeguard-office-stored-private.h"
+#include "safeguard-year-missed-private.h"
 
 #define DANGER "A child is at immediate risk"
 #define SUGGESTED_DANGER "A child may be at immediate risk"
@@ -31,27 +32,52 @@ read_log (const SafeguardYearAsked *asked, const SafeguardYearDispute *dispute, 
   return result != NULL ? safeguard_dispute_log_new (result) : NULL;
 }
 
-/* A dispute is in time only if every stage was. */
-static void
-check_earlier_stages (const SafeguardDisputeLog *log, SafeguardYearDisputeJudged *out)
+/* The last stage that ended late, apart from the current or final one. Its timing is NONE if there
+ * is no such stage. */
+static SafeguardYearStep
+find_late_stage (SafeguardResult *result)
 {
-  SafeguardTable *stages = safeguard_result_find_table (log->result, "stages");
+  SafeguardTable *stages = safeguard_result_find_table (result, "stages");
+  SafeguardYearStep late = {SAFEGUARD_YEAR_TIMING_NONE};
 
   for (guint row = 0; row + 1 < safeguard_stored_count_rows (stages); row++)
     {
       SafeguardDayNumber due = safeguard_stored_get_day (stages, row, "due");
+      SafeguardDayNumber ended = safeguard_stored_get_day (stages, row, "ended");
 
-      if (due == 0 || safeguard_stored_get_day (stages, row, "ended") <= due)
-        continue;
-
-      g_autofree char *note = out->note;
-
-      out->note = g_strconcat (note != NULL ? note : "", note != NULL ? "; " : "",
-                               "an earlier stage ended late", NULL);
-      if (log->closed != 0)
-        out->settling.timing = SAFEGUARD_YEAR_TIMING_DONE_LATE;
-      return;
+      if (due != 0 && ended > due)
+        late = (SafeguardYearStep){SAFEGUARD_YEAR_TIMING_DONE_LATE, due, ended};
     }
+
+  return late;
+}
+
+SafeguardYearStep
+safeguard_year_find_late_stage (const SafeguardYearAsked *asked,
+                                const SafeguardYearDispute *dispute)
+{
+  /* The table of disputes reports a record that cannot be evaluated. */
+  g_autoptr (SafeguardResult) result
+      = dispute->record != NULL ? safeguard_year_evaluate_record (asked, dispute->record, NULL)
+                                : NULL;
+
+  return result != NULL ? find_late_stage (result)
+                        : (SafeguardYearStep){SAFEGUARD_YEAR_TIMING_NONE};
+}
+
+/* A dispute is in time only if every stage was. */
+static void
+check_earlier_stages (const SafeguardDisputeLog *log, SafeguardYearDisputeJudged *out)
+{
+  if (find_late_stage (log->result).timing == SAFEGUARD_YEAR_TIMING_NONE)
+    return;
+
+  g_autofree char *note = out->note;
+
+  out->note = g_strconcat (note != NULL ? note : "", note != NULL ? "; " : "",
+                           "an earlier stage ended late", NULL);
+  if (log->closed != 0)
+    out->settling.timing = SAFEGUARD_YEAR_TIMING_DONE_LATE;
 }
 
 SafeguardYearStep
