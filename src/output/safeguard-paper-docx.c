@@ -378,7 +378,7 @@ align (const SafeguardListing *table, guint column)
 }
 
 static void
-add_table (GString *xml, const SafeguardPaperBlock *block)
+add_table (GString *xml, const SafeguardPaperBlock *block, gboolean has_note)
 {
   const SafeguardListing *table = block->table;
   guint n_rows = safeguard_listing_get_n_rows (table), n_columns = table->columns->len;
@@ -398,7 +398,7 @@ add_table (GString *xml, const SafeguardPaperBlock *block)
       /* A total is never alone at the top of a page. */
       Layout keep = block->has_total && row + 2 == n_rows ? KEEP_WITH_NEXT : 0;
 
-      if (block->number > 0 && n_rows <= MAX_ROWS_TOGETHER && row + 1 < n_rows)
+      if (block->number > 0 && n_rows <= MAX_ROWS_TOGETHER && (row + 1 < n_rows || has_note))
         keep = KEEP_WITH_NEXT;
       begin_row (xml, is_long_row (table, row), 0, FALSE);
       for (guint i = 0; i < n_columns; i++)
@@ -584,7 +584,7 @@ add_block (GString *xml, const SafeguardPaper *paper, guint position)
       if (block->is_diagram)
         add_diagram (xml, block->table);
       else
-        add_table (xml, block);
+        add_table (xml, block, next < paper->blocks->len && block[1].is_note);
       break;
     case SAFEGUARD_PAPER_NUMBERED:
       add_numbered (xml, block, layout | keep_item_together (paper, position));
