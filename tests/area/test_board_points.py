@@ -90,7 +90,7 @@ class Quarters(unittest.TestCase):
         self.assertEqual(points(*records), [])
         self.assertEqual(topics(*records, status='clear'), ['forecast', 'votes'])
         page = read(*records)
-        self.assertIn("The checks covered the fund's forecast and decisions and votes", page)
+        self.assertIn("The checks covered the fund's forecast and decisions.", page)
         self.assertEqual(page.count('have no records of'), 1)
 
     def test_many_points_leave_room_for_every_subject(self):
@@ -198,7 +198,7 @@ class OtherWork(unittest.TestCase):
                 dispute.add(again, at='2026-06-29')
                 result = dispute.evaluate('2026-06-30')
                 self.assertEqual([item.id for item in result.checklist if item.state == 'overdue'], [])
-                self.assertEqual([str(row['due']) for row in result.table('stages')], ['2026-04-16', '2026-07-01'])
+                self.assertEqual([str(row['due']) for row in result.table('stages').rows], ['2026-04-16', '2026-07-01'])
                 for state in 'open', 'settled':
                     paper = area.report([dispute], period='2026-27 Q1')
                     rows = paper.table('missed_timescales') if 'missed_timescales' in paper.tables else []

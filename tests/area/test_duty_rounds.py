@@ -60,7 +60,7 @@ class Counts(unittest.TestCase):
     def test_a_duty_gives_its_count_and_period(self):
         path = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()), 'ours.yaml')
         path.write_text('safeguard-pack: 1\nid: ours\noverlays: rutland\nin-force: {from: 2026-07-01}\n'
-                        'timescales:\n  executive-meeting: {repeats: {times: 4, per: year}}\n')
+                        'governance:\n  bodies:\n    executive: {meets: 4 times a year}\n')
         area = safeguard.Area.open('rutland', now='2027-05-05', packs=[str(path)])
         record = area.create('partnership', 'p')
         record.add('opened', at='2026-07-01')
@@ -68,8 +68,8 @@ class Counts(unittest.TestCase):
             record.add('duty-done', at=day, duty='executive-meeting')
         count, result = '3 of 4 meetings in the year from 1 July 2026', record.evaluate()
         self.assertIn(count, next(item.to_do_label for item in result.checklist if item.id == 'executive-meeting/4'))
-        for view in result, area.year([record]):
-            self.assertIn(count, [row['count'] for row in view.table('duties')])
+        for rows in result.table('duties').rows, area.year([record]).table('duties'):
+            self.assertIn(count, [row['count'] for row in rows])
 
 
 if __name__ == '__main__':

@@ -89,19 +89,23 @@ static void
 add_votes (SafeguardBoardPage *self, const GArray *all)
 {
   Tally open = count_decisions (self, all, SAFEGUARD_UNSETTLED_NO_OUTCOME);
-  gboolean has_unjudged = FALSE;
+  gboolean has_unjudged = FALSE, has_old_unjudged = FALSE;
 
   self->topic = "votes";
   SAFEGUARD_ARRAY_FOREACH (const SafeguardYearUnsettled, one, all)
     {
-      has_unjudged |= one->reason == SAFEGUARD_UNSETTLED_NOT_JUDGED;
+      if (one->reason == SAFEGUARD_UNSETTLED_NOT_JUDGED)
+        *(one->day >= self->making->first ? &has_unjudged : &has_old_unjudged) = TRUE;
       if (one->reason == SAFEGUARD_UNSETTLED_SPLIT && one->about == SAFEGUARD_ABOUT_PARTNERSHIP)
         add_split_vote (self, one);
     }
   add_undated (self, all, SAFEGUARD_UNSETTLED_SPLIT, "a split vote that was not agreed");
-  if (has_unjudged)
-    safeguard_board_raise (self, "At least one decision in the log had votes against it. The "
-                                 "records do not show whether it was settled.");
+  /* An earlier paper has raised an old one, and a majority may have carried it. */
+  if (has_unjudged || has_old_unjudged)
+    safeguard_board_add_point (
+        self, has_unjudged ? SAFEGUARD_BOARD_NEEDS_ATTENTION : SAFEGUARD_BOARD_NOT_KNOWN,
+        "At least one decision in the log had votes against it. The "
+        "records do not show whether it was settled.");
   if (open.n > 0)
     safeguard_board_raise (self, "%u %s not reached a decision by %s. %s", open.n,
                            open.n == 1 ? "vote had" : "votes had", self->date, open.source);
@@ -160,8 +164,7 @@ add_all_clear (SafeguardBoardPage *self)
 void
 safeguard_board_add_decision_points (SafeguardBoardPage *self)
 {
-  g_autoptr (GArray) all
-      = safeguard_year_find_unsettled (&self->making->asked, self->making->first);
+  g_autoptr (GArray) all = safeguard_year_find_unsettled (&self->making->asked);
   g_autoptr (GHashTable) noted = g_hash_table_new (g_str_hash, g_str_equal);
 
   add_votes (self, all);

@@ -190,7 +190,7 @@ safeguard_board_say_checked (const SafeguardYearlyReport *report)
                 {"disputes", "disputes"},
                 {"duties", "the partnership's duties"},
                 {"forecast", "the fund's forecast"},
-                {"votes", "decisions and votes"},
+                {"votes", "decisions"},
                 {"actions", "actions"},
                 {"risks", "risks"},
                 {"contributions", "contributions"},

@@ -70,16 +70,11 @@ write_vote (gpointer item, SafeguardJson *json)
 
 SafeguardResult *
 safeguard_year_evaluate_vote (const SafeguardYearAsked *asked,
-                              SafeguardGovernance *governance,
                               const SafeguardYearDecision *decision,
+                              const char *motion,
+                              const char **partners,
                               GError **error)
 {
-  g_autoptr (SafeguardVote) known = safeguard_vote_new (governance, decision->title, NULL);
-
-  if (known == NULL || known->naming != SAFEGUARD_NAMING_LISTED
-      || safeguard_vote_has_no_rule (known))
-    return NULL;
-
   g_autoptr (SafeguardArea) area = safeguard_year_open_local_area (asked, decision->day, error);
   g_autoptr (SafeguardAreaRecord) record
       = area != NULL ? safeguard_area_create (area, "meeting", "vote", error) : NULL;
@@ -87,11 +82,10 @@ safeguard_year_evaluate_vote (const SafeguardYearAsked *asked,
   if (record == NULL)
     return NULL;
 
-  g_autofree const char **partners = safeguard_actors_list_partners (governance->actors);
   g_autofree char *date = safeguard_day_number_to_iso (safeguard_area_get_now (area).day);
 
-  return safeguard_area_record_import_written (
-             record, write_vote, &(Vote){decision, known->rule->id, date, partners}, error)
+  return safeguard_area_record_import_written (record, write_vote,
+                                               &(Vote){decision, motion, date, partners}, error)
              ? safeguard_year_evaluate_now (record, error)
              : NULL;
 }
@@ -103,8 +97,15 @@ judge_vote (const SafeguardYearAsked *asked,
             const SafeguardYearDecision *decision,
             GError **error)
 {
+  g_autoptr (SafeguardVote) known = safeguard_vote_new (governance, decision->title, NULL);
+
+  if (known == NULL || known->naming != SAFEGUARD_NAMING_LISTED
+      || safeguard_vote_has_no_rule (known))
+    return NO_VOTE;
+
+  g_autofree const char **partners = safeguard_actors_list_partners (governance->actors);
   g_autoptr (SafeguardResult) result
-      = safeguard_year_evaluate_vote (asked, governance, decision, error);
+      = safeguard_year_evaluate_vote (asked, decision, known->rule->id, partners, error);
 
   return result != NULL ? safeguard_vote_ruling_get_outcome (
                               safeguard_list_peek (safeguard_result_get_votes (result), 0))

@@ -34,17 +34,18 @@ typedef struct
 } SafeguardYearUnsettled;
 
 /* Oldest first. A child protection conference is left out, because it is not the partners' to
- * settle. A vote that cannot be judged is listed only if it was on or after @first.
+ * settle.
  * (transfer full): of SafeguardYearUnsettled */
-GArray *safeguard_year_find_unsettled (const SafeguardYearAsked *asked, SafeguardDayNumber first);
+GArray *safeguard_year_find_unsettled (const SafeguardYearAsked *asked);
 /* What the meeting in @result is about. It is never SAFEGUARD_ABOUT_CASE. */
 SafeguardUnsettledAbout safeguard_year_classify_meeting (SafeguardResult *result);
 
 /* --- safeguard-year-rules-decisions.c */
 
-/* Evaluates a row of a sheet as a meeting with one vote. Returns NULL without an error if the
- * area's rules have no vote on it. (transfer full) */
+/* Evaluates a row of a sheet as a meeting with one vote, on @motion. @partners voted for it if the
+ * row has no votes but says that they all agreed. (transfer full) */
 SafeguardResult *safeguard_year_evaluate_vote (const SafeguardYearAsked *asked,
-                                               SafeguardGovernance *governance,
                                                const SafeguardYearDecision *decision,
+                                               const char *motion,
+                                               const char **partners,
                                                GError **error);

@@ -164,41 +164,51 @@ index_latest (const SafeguardYearAsked *asked)
   return latest;
 }
 
-static void
-add_row (const SafeguardYearAsked *asked,
-         const SafeguardYearDecision *row,
-         SafeguardDayNumber first,
-         GArray *all)
+/* Returns NULL unless the area's rules give the outcome. (transfer full) */
+static SafeguardResult *
+judge_row (const SafeguardYearAsked *asked, const SafeguardYearDecision *row)
 {
-  /* The table of decisions says why a vote cannot be judged. */
-  g_autoptr (SafeguardPolicy) policy = safeguard_year_get_local_policy (asked, row->day, NULL);
-  SafeguardGovernance *governance = policy != NULL && row->title != NULL
-                                        ? safeguard_policy_get_governance (policy, NULL)
-                                        : NULL;
+  if (row->title == NULL || row->day <= SAFEGUARD_SOME_DAY)
+    return NULL;
+
+  const SafeguardYearAsked own = safeguard_year_ask_about_meetings (asked);
+  /* A row that the rules reject is reported as one that is not judged. */
   g_autoptr (SafeguardResult) result
-      = governance != NULL && row->day > SAFEGUARD_SOME_DAY
-            ? safeguard_year_evaluate_vote (asked, governance, row, NULL)
-            : NULL;
+      = safeguard_year_evaluate_vote (&own, row, row->title, NULL, NULL);
+  GListModel *votes = result != NULL ? safeguard_result_get_votes (result) : NULL;
+
+  return votes != NULL && g_list_model_get_n_items (votes) > 0
+                 && safeguard_vote_ruling_get_outcome (safeguard_list_peek (votes, 0))
+                        != SAFEGUARD_VOTE_OUTCOME_UNDETERMINED
+             ? g_steal_pointer (&result)
+             : NULL;
+}
+
+static void
+add_row (const SafeguardYearAsked *asked, const SafeguardYearDecision *row, GArray *all)
+{
+  g_autoptr (SafeguardResult) result = judge_row (asked, row);
+  SafeguardGovernance *governance
+      = result != NULL ? safeguard_policy_get_governance (result->context.policy, NULL) : NULL;
   SafeguardYearUnsettled one = {.ref = row->ref, .group = row->group, .day = row->day};
 
-  if (result != NULL)
-    {
-      g_autofree char *body = safeguard_year_find_body (governance, row->group, NULL);
-
-      one.about = classify_group (governance->layers, body);
-      add_decisions (all, result, one);
-    }
-  else if (row->day >= first || row->day <= SAFEGUARD_SOME_DAY)
+  if (governance == NULL)
     {
       one.reason = SAFEGUARD_UNSETTLED_NOT_JUDGED;
       one.about = SAFEGUARD_ABOUT_CASE;
       g_array_append_val (all, one);
+      return;
     }
+
+  g_autofree char *body = safeguard_year_find_body (governance, row->group, NULL);
+
+  one.about = classify_group (governance->layers, body);
+  add_decisions (all, result, one);
 }
 
 /* A sheet has no steps, so only a later row with the same title settles a vote. */
 static void
-add_rows (const SafeguardYearAsked *asked, SafeguardDayNumber first, GArray *all)
+add_rows (const SafeguardYearAsked *asked, GArray *all)
 {
   g_autoptr (GHashTable) latest = NULL;
 
@@ -212,7 +222,7 @@ add_rows (const SafeguardYearAsked *asked, SafeguardDayNumber first, GArray *all
       g_autofree char *key = row->title != NULL ? g_utf8_casefold (row->title, -1) : NULL;
 
       if (key == NULL || g_hash_table_lookup (latest, key) == row)
-        add_row (asked, row, first, all);
+        add_row (asked, row, all);
     }
 }
 
@@ -224,14 +234,14 @@ compare_dates (gconstpointer a, gconstpointer b)
 }
 
 GArray *
-safeguard_year_find_unsettled (const SafeguardYearAsked *asked, SafeguardDayNumber first)
+safeguard_year_find_unsettled (const SafeguardYearAsked *asked)
 {
   GArray *all = g_array_new (FALSE, FALSE, sizeof (SafeguardYearUnsettled));
 
   g_array_set_clear_func (all, clear_unsettled);
   SAFEGUARD_ARRAY_FOREACH (SafeguardYearStored, stored, asked->records->counted)
     add_stored (asked, stored, all);
-  add_rows (asked, first, all);
+  add_rows (asked, all);
   g_array_sort (all, compare_dates);
 
   return all;
