@@ -96,7 +96,7 @@ find_kind (GArray *all, const SafeguardKind *kind)
 static gboolean
 may_be_about_child (SafeguardResult *result)
 {
-  return safeguard_result_has_priority (result)
+  return safeguard_result_has_priority (result) || safeguard_result_is_about_one_child (result)
          || (result->kind->has_agenda
              && safeguard_year_classify_meeting (result) != SAFEGUARD_ABOUT_PARTNERSHIP);
 }

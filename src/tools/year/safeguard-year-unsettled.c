@@ -7,7 +7,6 @@
 #include "kinds/meeting/safeguard-kind-meeting-private.h"
 #include "safeguard-compare-private.h"
 #include "safeguard-governance-private.h"
-#include "safeguard-partner-ids-private.h"
 #include "safeguard-vote-private.h"
 
 static void
@@ -133,7 +132,7 @@ add_stored (const SafeguardYearAsked *asked, const SafeguardYearStored *stored, 
 {
   if (stored->result == NULL || !stored->result->kind->has_agenda
       || !safeguard_year_asks_group (asked, stored->group)
-      || g_strcmp0 (get_body (stored->result), SAFEGUARD_CHILD_CONFERENCE) == 0)
+      || safeguard_group_is_conference (get_body (stored->result)))
     return;
   add_decisions (all, stored->result,
                  (SafeguardYearUnsettled){.about = safeguard_year_classify_meeting (stored->result),
