@@ -17,7 +17,7 @@ typedef enum
 {
   SAFEGUARD_ABOUT_PARTNERSHIP,
   SAFEGUARD_ABOUT_RAPID_REVIEW,
-  SAFEGUARD_ABOUT_CHILD, /* its group is `about: child` */
+  SAFEGUARD_ABOUT_CHILD, /* its group is `about: child`, or reviews deaths */
   SAFEGUARD_ABOUT_CASE,  /* it is a vote that may be about an incident or a review */
   SAFEGUARD_N_ABOUTS,
 } SafeguardUnsettledAbout;

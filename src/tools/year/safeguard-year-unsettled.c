@@ -3,10 +3,10 @@
 
 #include "area/safeguard-plan-private.h"
 #include "area/safeguard-result-private.h"
-#include "kinds/incident/safeguard-kind-incident-private.h"
 #include "kinds/meeting/safeguard-kind-meeting-private.h"
 #include "safeguard-compare-private.h"
 #include "safeguard-governance-private.h"
+#include "safeguard-step-wording-private.h"
 #include "safeguard-vote-private.h"
 
 static void
@@ -18,13 +18,26 @@ clear_unsettled (gpointer data)
   g_strfreev (self->against);
 }
 
+/* Whether the packs list the group @body under @step. */
+static gboolean
+is_listed (const SafeguardLayers *layers, const char *step, const char *body)
+{
+  g_auto (GStrv) groups
+      = g_strsplit (safeguard_step_wording_peek (layers, "meeting", step, "groups"), " ", -1);
+
+  return g_strv_contains ((const char *const *)groups, body);
+}
+
 static SafeguardUnsettledAbout
 classify_group (const SafeguardLayers *layers, const char *body)
 {
-  if (g_strcmp0 (body, SAFEGUARD_RAPID_REVIEW_PANEL) == 0)
+  if (body == NULL)
+    return SAFEGUARD_ABOUT_PARTNERSHIP;
+  if (is_listed (layers, "rapid-review-panels", body))
     return SAFEGUARD_ABOUT_RAPID_REVIEW;
 
-  return body != NULL && safeguard_group_is_about_child (layers, body)
+  return safeguard_group_is_about_child (layers, body)
+                 || is_listed (layers, "child-death-panels", body)
              ? SAFEGUARD_ABOUT_CHILD
              : SAFEGUARD_ABOUT_PARTNERSHIP;
 }
