@@ -70,7 +70,7 @@ class Counts(unittest.TestCase):
         self.assertIn(count, next(item.to_do_label for item in result.checklist if item.id == 'executive-meeting/4'))
         for rows in result.table('duties').rows, area.year([record]).table('duties'):
             self.assertIn(count, [row['count'] for row in rows])
-        self.assertIn('3 of 4 in the year from 1 July 2026', str(result.answer))
+        self.assertIn('3 of 4 in the year from 1 July 2026', result.to_json())
 
 
 if __name__ == '__main__':
