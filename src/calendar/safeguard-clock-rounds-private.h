@@ -30,6 +30,9 @@ gboolean safeguard_clock_count_rounds (const SafeguardClock *self,
 /* Such as "3 of 4 meetings in the year from 1 July 2026", for the period that ends on the due date.
  * Returns NULL unless the duty is due a number of times in each period. (transfer full) */
 char *safeguard_clock_say_count (const SafeguardClock *self, gboolean is_meeting);
+/* Adds that as the member "count", for a duty that is due several times in a period. It adds
+ * nothing if there are no entries, or if the period's dates are only assumed. */
+void safeguard_clock_write_count (const SafeguardClock *clock, SafeguardJson *builder);
 
 /* --- safeguard-yearly-rounds.c */
 

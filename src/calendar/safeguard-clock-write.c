@@ -118,9 +118,8 @@ write_limit (const SafeguardTimescaleRule *rule, SafeguardJson *builder)
     safeguard_json_add_boolean (builder, "fixed_date", TRUE);
 }
 
-/* Nothing is counted if there are no entries, or if the period's dates are only assumed. */
-static void
-write_count (const SafeguardClock *clock, SafeguardJson *builder)
+void
+safeguard_clock_write_count (const SafeguardClock *clock, SafeguardJson *builder)
 {
   g_autofree char *count = clock->rule->repeats.times > 1 && clock->dates.met.day != 0
                                    && !safeguard_clock_is_assumed (clock, clock->dates.due.day)
@@ -148,7 +147,7 @@ write_clock (SafeguardClock *clock,
   safeguard_json_add_text (builder, "holder", safeguard_clock_get_holder (clock));
   safeguard_json_add_text (builder, "holder_name", safeguard_clock_get_holder_name (clock));
   write_limit (rule, builder);
-  write_count (clock, builder);
+  safeguard_clock_write_count (clock, builder);
   safeguard_json_add_text (builder, "starts", rule->starts_text);
   safeguard_json_add_text (builder, "started", safeguard_clock_get_started_text (clock));
   if (clock->assumed[0] != NULL && !rule->assumed)
