@@ -207,7 +207,7 @@ interface Events extends
   Record<'delegation-ended' | 'stood-down', Record<'person' | 'post', 'text'> & Record<'seat', 'any'>>,
   Record<'due', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'pounds' | 'source', 'any'> & Record<'from' |
     'year', 'text'> & Record<'pence', 'integer'>>,
-  Record<'duty-done', Record<'duty', 'text'>>,
+  Record<'duty-done', Record<'due', 'date'> & Record<'duty', 'text'>>,
   Record<'early-help-assessed', Record<'by' | 'child-views' | 'lead-practitioner' | 'needs' | 'reason' | 'strengths',
     'text'> & Record<'family-agrees', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'early-help-planned', Record<'by' | 'goals' | 'reason', 'text'> & Record<'review-on', 'date'>>,

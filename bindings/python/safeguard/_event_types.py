@@ -175,7 +175,7 @@ EVENTS: list[tuple[str, dict[str, str]]] = [
     ('delegated substitute-named', {'text': 'person post', 'any': 'seat', 'date': 'until'}),
     ('delegation-ended stood-down', {'text': 'person post', 'any': 'seat'}),
     ('due', {'any': 'currency digest generated outcome pounds source', 'text': 'from year', 'integer': 'pence'}),
-    ('duty-done', {'text': 'duty'}),
+    ('duty-done', {'date': 'due', 'text': 'duty'}),
     ('early-help-assessed',
      {'text': 'by child-views lead-practitioner needs reason strengths',
       'yes|no': 'family-agrees'}),
