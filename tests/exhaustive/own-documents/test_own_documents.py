@@ -31,7 +31,8 @@ governance:
 '''
 GROUPS = ('child-protection-conference', 'child-protection-team', 'resource-panel')
 MEETINGS = ('planned body={} date=+25', 'opened body={}; attended person=P0 agency=police',
-            f'opened body={{}}; {TWO}', f'opened body={{}}; {THREE}; action-agreed action=A1 what=Call owner=police due=+2',
+            f'opened body={{}}; {TWO}',
+            f'opened body={{}}; {THREE}; action-agreed action=A1 what=Call owner=police due=+2',
             f'opened body={{}}; {THREE}; left by=P2')
 # What an entry needs before its words start a task.
 VARIANTS = {'vote': [{'local-authority': 'yes', 'health': health, 'police': 'yes'} for health in ('yes', 'no')] + [{}],
@@ -179,7 +180,7 @@ def check(kind, area, folder):
     return ([f'{kind}: `{field}` of `{event}` is in {", ".join(sorted(outputs))}'
              for field, events in found.items() for event, outputs in events.items()
              if field not in allowed or (CALENDAR in outputs and allowed[field] != REFERENCES)]
-            + [f'{kind}: `{field}` is no longer shown, so remove its reason' for field in allowed.keys() - found.keys()])
+            + [f'{kind}: `{field}` is not shown, so remove its reason' for field in allowed.keys() - found.keys()])
 
 
 def main():

@@ -182,7 +182,7 @@ class Descriptions(unittest.TestCase):
 
     def test_whole_words_and_codes_match(self):
         for match, outcome in self.each_rule():
-            for text, details in ('NHS', 'NHS Kent'), ('NHS', 'NHS0042'), ('NHS', "NHS's grant"), (['NH', 'NHS'], 'NHS'):
+            for text, details in ('NHS', 'NHS Kent'), ('NHS', 'NHS0042'), ('NHS', "NHS's"), (['NH', 'NHS'], 'NHS'):
                 self.assertEqual(self.take(match, text, outcome, details), outcome != 'leave-out', details)
             for column, text, code in ('code', '41', '4100'), ('code', 'CS', 'CSF'), ('centre', 'CS', 'CSF100'):
                 self.assertEqual(self.take('begins', text, outcome, code, column), outcome != 'leave-out', code)
