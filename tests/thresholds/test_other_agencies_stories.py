@@ -55,8 +55,9 @@ STORIES = {
         ('teacher', 7, f'{CALLED}; 2026-10-15 step-booked step=initial-conference for=2026-10-23', '2026-10-26',
          ['was booked for Fri 23 Oct 2026', 'Record what happened'], [ALL_CLEAR]),
     'a school has a pupil on a plan, and missed the core group':
-        ('safeguarding-lead', 10, PLAN, '2026-11-20', ['Child protection plan since', 'No news of the first core group.*5 Nov 2026',
-                                                      'review conference.*22 Jan 2027'], ['Ask the social worker about', ALL_CLEAR]),
+        ('safeguarding-lead', 10, PLAN, '2026-11-20',
+         ['Child protection plan since', 'No news of the first core group.*5 Nov 2026', 'review conference.*22 Jan 2027'],
+         ['Ask the social worker about', ALL_CLEAR]),
     'that pupil discloses again while the review is late':
         ('safeguarding-lead', 10, f'{PLAN}; 2026-11-02 core-group-held; 2027-02-22 facts child-told=yes', '2027-02-22',
          ['^(Tell|Call|Update)[^.]*(social care|social worker)', 'review conference.*22 Jan 2027'], ['^Ask the social worker about']),
