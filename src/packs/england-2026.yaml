@@ -25,6 +25,7 @@ sources:
     check-at: https://www.gov.uk/government/publications/working-together-to-safeguard-children--2/working-together-to-safeguard-children-2026-summary-of-changes
     verified: false
     because: this has not been checked against the document itself
+  earlier-guidance: {title: Working Together 2023, published: 2023-12-15, by: HM Government}
   summaries-2026:
     title: Web pages about the 2026 guidance
   panel-guidance:
@@ -115,10 +116,9 @@ governance:
       force: should
       who: The performance lead
       ask: >-
-        say how the partnership learns from its data, including what its analysis shows about racism and
-        disproportionality. Show where sharing information led to better practice and outcomes
-      cite:
-        - {document: working-together, verified: false, because: "the point on racism comes from a summary of the guidance, not from the guidance itself"}
+        say how the partnership learns from its data. Show where sharing information led to better practice and outcomes.
+        A summary of the 2026 guidance adds that you should analyse your data for racism and disproportionality
+      cite: {document: earlier-guidance, paragraph: "107"}
 
 thresholds:
   sharing:

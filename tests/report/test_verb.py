@@ -6,6 +6,7 @@ import pathlib
 import subprocess
 import tempfile
 import unittest
+import zipfile
 
 COMMAND = os.environ['SAFEGUARD']
 EXAMPLES = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT']) / 'examples'
@@ -126,8 +127,10 @@ class VerbTest(unittest.TestCase):
 
     def test_later_duties_are_asked_for_from_their_own_dates(self):
         for year, memorandum in ('2025-26', False), ('2026-27', True):
-            done = self.call('office', '--year', year, '--json')
-            self.assertEqual(('disproportionality' in done.stdout, 'memorandum' in done.stdout), (True, memorandum))
+            self.call('office', '--year', year, '--output', f'{year}.docx')
+            with zipfile.ZipFile(self.home / f'{year}.docx') as draft:
+                text = draft.read('word/document.xml').decode()
+            self.assertEqual(('disproportionality' in text, 'memorandum' in text), (True, memorandum))
 
     def test_an_older_pack_gets_default_sections(self):
         _, parts = self.answer('office', '--packs-version', '2026.12.27')
