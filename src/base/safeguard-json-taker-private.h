@@ -16,6 +16,8 @@ typedef struct
   SafeguardWriteHint write_hint;
   /* Whether to write a list of objects as the next member. NULL wants them all. */
   gboolean (*wants_list) (gpointer data, const char *name);
+  /* The list that has just begun is for objects. May be NULL. */
+  void (*expect_objects) (gpointer data);
 } SafeguardJsonTaker;
 
 /* Has no text. */

@@ -4,6 +4,7 @@
 #include "safeguard-issue-private.h"
 #include "safeguard-json-large-private.h"
 #include "safeguard-json-summary-private.h"
+#include "safeguard-json-variant-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-nick-private.h"
 #include "safeguard-shown-private.h"
@@ -386,7 +387,7 @@ needs_escape (const char *at)
   return safeguard_shown_letter (letter) != letter;
 }
 
-#define EACH(byte) ((byte)*G_GUINT64_CONSTANT (0x0101010101010101))
+#define EACH(byte) ((byte) * G_GUINT64_CONSTANT (0x0101010101010101))
 
 /* Has the top bit of some byte set if, and only if, one of these eight characters is not ASCII or
  * is written otherwise. Nothing carries over from a byte but where that is so. */
@@ -690,6 +691,14 @@ safeguard_json_begin_list (SafeguardJson *self, const char *name)
 {
   safeguard_json_set_name (self, name);
   safeguard_json_begin_array (self);
+}
+
+void
+safeguard_json_begin_objects (SafeguardJson *self, const char *name)
+{
+  safeguard_json_begin_list (self, name);
+  if (self->taker != NULL && self->taker->expect_objects != NULL)
+    self->taker->expect_objects (self->data);
 }
 
 void

@@ -9,6 +9,7 @@
 #include "safeguard-request-inputs-private.h"
 #include "safeguard-request-types-private.h"
 #include "safeguard-stop-private.h"
+#include "safeguard-door-files-private.h"
 
 static gpointer
 make_response (SafeguardWriteItem write, gpointer item, GError **error)
@@ -44,6 +45,13 @@ find_type (SafeguardDocument *request)
   return verb != NULL && verb->kind == SAFEGUARD_NODE_SCALAR
              ? safeguard_request_type_find (verb->text)
              : NULL;
+}
+
+/* Once such a request has changed files, its caller must get the report. */
+static gboolean
+writes_files (const SafeguardRequestType *type)
+{
+  return type != NULL && type->answer_files == safeguard_door_answer_sync;
 }
 
 typedef struct
@@ -181,7 +189,8 @@ ask (SafeguardDoor *self,
             ? safeguard_door_ask_files (self, document, inputs, monitor, error)
             : ask_about_records (self, request, document, inputs, monitor, error);
 
-  return safeguard_monitor_end (monitor, response, error);
+  /* Its error already says if it was cancelled, and has any advice about danger. */
+  return writes_files (type) ? response : safeguard_monitor_end (monitor, response, error);
 }
 
 /**
@@ -189,7 +198,7 @@ ask (SafeguardDoor *self,
  * @self: a door
  * @request: a request, as JSON text in UTF-8
  * @inputs: (nullable) (array zero-terminated=1): the files to read
- * @cancellable: (nullable): cancels the work
+ * @cancellable: (nullable): cancels the work, unless a `sync` has begun to write
  * @progress: (nullable) (scope call) (closure user_data): called in this thread as the files are
  *   read
  * @user_data: data for @progress
@@ -244,7 +253,7 @@ ask_in_thread (gpointer source,
  * @self: a door
  * @request: a request, as JSON text in UTF-8
  * @inputs: (nullable) (array zero-terminated=1): the files to read
- * @cancellable: (nullable): cancels the work
+ * @cancellable: (nullable): cancels the work, unless a `sync` has begun to write
  * @progress: (nullable) (scope notified) (closure progress_data) (destroy progress_destroy): called
  *   in the thread-default main context of the caller, before @callback
  * @progress_data: data for @progress
@@ -276,15 +285,22 @@ safeguard_door_ask_async (SafeguardDoor *self,
 
   for (; inputs != NULL && *inputs != NULL; inputs++)
     g_ptr_array_add (copy, g_object_ref (*inputs));
+
+  /* A sync has two inputs. Any other request may be too long to read in this thread. */
+  g_autoptr (SafeguardDocument) document
+      = copy->len == 2 ? safeguard_document_read_request (request, NULL) : NULL;
+
   g_ptr_array_add (copy, NULL);
-  safeguard_job_start (self, ask_in_thread,
-                       &(SafeguardJobArguments){copy, NULL, g_strdup (request), g_free},
-                       &(SafeguardJobCallbacks){.cancellable = cancellable,
-                                                .progress = progress,
-                                                .progress_data = progress_data,
-                                                .progress_destroy = progress_destroy,
-                                                .callback = callback,
-                                                .user_data = user_data});
+  safeguard_job_start (
+      self, ask_in_thread,
+      &(SafeguardJobArguments){copy, NULL, g_strdup (request), g_free,
+                               writes_files (find_type (document)) ? g_object_unref : NULL},
+      &(SafeguardJobCallbacks){.cancellable = cancellable,
+                               .progress = progress,
+                               .progress_data = progress_data,
+                               .progress_destroy = progress_destroy,
+                               .callback = callback,
+                               .user_data = user_data});
 }
 
 /**

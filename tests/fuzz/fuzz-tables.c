@@ -58,13 +58,15 @@ LLVMFuzzerTestOneInput (const uint8_t *data, size_t size)
 
   g_autoptr (GPtrArray) paths = write_files (folder, (const char *)data, size);
   g_autofree char *cases = g_build_filename (folder, "cases", NULL);
-  g_autofree char *report = safeguard_export_sync (&(SafeguardFolderSync){.area = get_area (),
-                                                                          .kind = "concern",
-                                                                          .file = folder,
-                                                                          .folder = cases,
-                                                                          .live_from = "2026-11-02",
-                                                                          .is_dry_run = TRUE},
-                                                   &error);
+  g_autoptr (SafeguardJson) json = safeguard_json_new_line ();
+  gboolean is_synced = safeguard_export_sync (&(SafeguardFolderSync){.area = get_area (),
+                                                                     .kind = "concern",
+                                                                     .file = folder,
+                                                                     .folder = cases,
+                                                                     .live_from = "2026-11-02",
+                                                                     .is_dry_run = TRUE},
+                                              json, &error);
+  g_autofree char *report = is_synced ? safeguard_json_to_text (json) : NULL;
 
   for (guint i = 0; i < paths->len; i++)
     g_unlink (paths->pdata[i]);

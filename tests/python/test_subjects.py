@@ -1,7 +1,10 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The five subject handles, and the calls for a folder of fed records, through PyGObject."""
 import concurrent.futures
+import datetime
 import gc
+import itertools
+import json
 import pathlib
 import random
 import tempfile
@@ -121,6 +124,56 @@ class FolderTest(unittest.TestCase):
                                                          callback=done), AREA.sync_folder_finish)
         self.assertTrue(caught.exception.matches(Gio.io_error_quark(), Gio.IOErrorEnum.CANCELLED))
         self.assertFalse(self.folder.exists())
+
+    def test_the_rows_are_grouped_by_team(self):
+        self.rows.write_text('record,id,type,at,x-team\n' + ''.join(
+            f'c-{n},r{n},referral-received,2026-08-0{n + 3},{team}\n' for n, team in enumerate('BABA')))
+        AREA.sync_folder(self.rows, self.folder, live_from='2026-08-01')
+        due = AREA.list_due(self.folder, by='team')
+        self.assertEqual([record for record, _ in itertools.groupby(row.record for row in due.rows)],
+                         ['c-1', 'c-3', 'c-0', 'c-2'])
+        self.assertEqual([row.checklist_id for row in due.rows],
+                         [task['checklist_id'] for team in due.teams for child in team['children']
+                          for task in child['tasks']])
+
+    def test_a_cancelled_sync_leaves_a_fed_folder_as_it_was(self):
+        def read_files():
+            return {path: path.read_bytes() for path in self.folder.rglob('*') if path.is_file()}
+
+        AREA.sync_folder(self.rows, self.folder, live_from='2026-08-01')
+        before, stop = read_files(), Gio.Cancellable()
+        self.rows.write_text(self.rows.read_text() + 'c-1,d1,referral-decided,2026-08-04,North\n')
+        stop.cancel()
+        with self.assertRaises(GLib.Error):
+            AREA.sync_folder(self.rows, self.folder, None, stop)
+        self.assertEqual(read_files(), before)
+
+    def test_a_request_that_is_cancelled_while_it_writes_gives_its_report(self):
+        def cancel_when_writing(done, total):
+            if done * 2 > total:
+                stop.cancel()
+
+        door = Safeguard.Door(Safeguard.Catalogue.new(None))
+        request = json.dumps({'safeguard-request': 1, 'verb': 'sync', 'policy': 'leeds', 'now': NOW,
+                              'live-from': '2026-08-01'})
+        calls = {'now': lambda inputs: door.ask(request, inputs, stop, cancel_when_writing),
+                 'later': lambda inputs: wait_for(
+                     lambda done: door.ask_async(request, inputs, stop, cancel_when_writing, done), door.ask_finish)}
+        for name, call in calls.items():
+            stop = Gio.Cancellable()
+            response = call([self.rows, self.folder.with_name(name)])
+            self.assertEqual((stop.is_cancelled(), json.loads(response.to_json())['created']), (True, 12), name)
+
+    def test_a_long_list_is_still_checked_for_its_order(self):
+        days = [str(datetime.date(2025, 1, 1) + datetime.timedelta(n // 2)) for n in range(600)]
+        events = [{'type': 'referral-received', 'at': '2024-12-02'},
+                  *({'type': 'child-seen', 'at': day, 'alone': n % 2 == 0} for n, day in enumerate(days))]
+        last = [{**DANGER, 'at': '2026-11-06'}, {**DANGER, 'at': '2026-11-06', 'immediate-danger': False}]
+        handle = Safeguard.Thresholds(AREA)
+        self.assertTrue(handle.ask(events + last[::-1]).summary.danger)
+        with self.assertRaises(GLib.Error) as caught:
+            handle.ask(events + last)
+        self.assertEqual((caught.exception.path, bool(caught.exception.danger)), ('events', True))
 
     def test_a_typed_copy_accepts_events(self):
         fed = AREA.create('concern')

@@ -6,5 +6,6 @@
 #include "night/safeguard-night-private.h"
 
 /* As safeguard_folder_sync(), but it chooses the reader. A folder of tables can only make concerns.
- * (transfer full) */
-char *safeguard_export_sync (const SafeguardFolderSync *options, GError **error);
+ */
+gboolean
+safeguard_export_sync (const SafeguardFolderSync *options, SafeguardJson *report, GError **error);

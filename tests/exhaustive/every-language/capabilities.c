@@ -138,6 +138,20 @@ read_record (void)
   put ("list", safeguard_summary_get_headline (safeguard_due_list_get_summary (list)));
 }
 
+/* A list keeps its type when it is empty. @keys has spaces between them. */
+static void
+check_types (GVariant *object, const char *type, const char *keys)
+{
+  g_auto (GStrv) names = g_strsplit (keys, " ", -1);
+
+  for (char **name = names; *name != NULL; name++)
+    {
+      g_autoptr (GVariant) value = g_variant_lookup_value (object, *name, NULL);
+
+      g_assert_cmpstr (g_variant_get_type_string (value), ==, type);
+    }
+}
+
 static void
 feed_records (void)
 {
@@ -147,7 +161,6 @@ feed_records (void)
   SafeguardInput *inputs[] = {keep (safeguard_input_new_for_path ("cases")), NULL};
   SafeguardDueList *list = keep (safeguard_due_list_read_by_team (inputs, now, NULL, NULL, NULL));
   g_autoptr (GVariant) team = g_variant_get_child_value (safeguard_due_list_get_teams (list), 0);
-  g_autofree const char **in_danger = NULL;
   const char *name = NULL;
   gint64 n_created = 0;
 
@@ -156,7 +169,10 @@ feed_records (void)
   put_due ("typed copy", keep (safeguard_area_record_to_typed (fed, NULL)));
   put_due ("import", keep (safeguard_area_import_record (area, "concern", ROWS, NULL, NULL)));
   g_assert_true (g_variant_lookup (report, "created", "x", &n_created));
-  g_assert_true (g_variant_lookup (report, "in_danger", "^a&s", &in_danger));
+  check_types (report, "as", "in_danger omitted unread_files");
+  check_types (report, "aa{sv}", "held urgent problems merged queries");
+  check_types (report, "mv", "accept");
+  check_types (team, "aa{sv}", "children gone");
   g_assert_true (g_variant_lookup (team, "team", "&s", &name));
   put_number ("sync a folder", n_created);
   put ("teams", name);
