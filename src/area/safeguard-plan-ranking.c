@@ -542,3 +542,13 @@ safeguard_plan_rank (SafeguardPlan *plan)
         parts->urgency = SAFEGUARD_URGENCY_UNKNOWN;
     }
 }
+
+gboolean
+safeguard_task_is_pressing (const SafeguardItemParts *item, SafeguardDayNumber today)
+{
+  if (item->urgency != SAFEGUARD_URGENCY_TODAY)
+    return item->urgency == SAFEGUARD_URGENCY_NOW;
+
+  return item->due == 0 || item->due > today || item->suggested
+         || item->action >= SAFEGUARD_ACTION_REFER_TODAY;
+}

@@ -10,7 +10,6 @@
 #include "casework/safeguard-casework-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-policy-casework-private.h"
-#include "safeguard-task-private.h"
 
 #define HELD "held"
 
