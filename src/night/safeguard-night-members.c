@@ -85,6 +85,9 @@ set_holder (Members *self,
   g_autofree char *old_team = safeguard_area_record_find_extra (self->record, "x-team");
 
   set_text (self, "x-worker", given->worker);
+  set_text (self, "x-shown-id", given->shown_id);
+  set_json (self, "x-also-with", given->also_with);
+  set_json (self, "x-may-be-due", given->may_be_due);
   if (keeps_team (given, before) || !set_text (self, "x-team", given->team) || planned->is_new)
     return;
 
