@@ -28,6 +28,8 @@ people.txt     kind: word word ...         words that say who someone is
 spelling.txt   typed = meant
 not-slips.txt  words that are not mended
 facts.txt      the meanings; its heading describes the columns
+
+A class or a frame whose line starts with "+ " is used in reading but not in training, so adding one changes no points.
 """
 from __future__ import annotations
 
@@ -150,8 +152,8 @@ class Codes:
 class Lists:
     """All that the lists say, with a number for each word and label."""
 
-    def __init__(self, folder: pathlib.Path) -> None:
-        self.folder = folder
+    def __init__(self, folder: pathlib.Path, is_for_training: bool = False) -> None:
+        self.folder, self.is_for_training = folder, is_for_training
         self.spelling = dict(re.split(r'\s*=\s*', line, maxsplit=1) for line in self.lines('spelling.txt'))
         self.labels: dict[str, int] = {name: number for number, name in enumerate(KNOWN)}
         self.members: dict[tuple[str, ...], set[int]] = {}
@@ -230,6 +232,8 @@ class Lists:
     def lines(self, name: str) -> Iterator[str]:
         for line in (self.folder / name).read_text(encoding='utf-8').splitlines():
             line = line.split('#')[0].strip()
+            if line.startswith('+ '):
+                line = '' if self.is_for_training else line[2:]
             if line:
                 yield line
 
@@ -421,7 +425,7 @@ def meanings(lists: Lists) -> Iterator[str]:
 
 
 def main(folder: str, source: str, *notes: str) -> None:
-    lists = Lists(pathlib.Path(folder))
+    lists = Lists(pathlib.Path(folder), is_for_training=bool(notes))
     if notes:
         lists.take_signs_of(map(pathlib.Path, notes))
     lines = ['/* SPDX-License-Identifier: LGPL-2.1-or-later */', '/* Made from the lists of words. */',

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Sets the response to a note that only gives a child's carer, an absence from school or routine
- * news of a baby.
+/* Sets the response to a note that only gives a child's carer, an absence from school, occasional
+ * lateness or routine news of a baby.
  *
  * The points mistake these for harm, because serious notes often begin in the same way. So they are
  * matched against lists of neutral words. If a note has any other word, the points decide as
@@ -47,6 +47,12 @@ static SafeguardPattern beyond_absence = {
   "messages?|sent(?= (?:a )?letter)|letters?|unexplained(?= absence)|running(?=[.,]|$)|"
     SCHOOL "|absent|absences?|off|missed|attend\\w*|unauthori[sz]ed|consecutive|continuous\\w*|row|"
     "all|not|hasnt?|t|no|without|reason|explanation|given|permission|authori[sz]\\w+"), NULL};
+/* Lateness "every day" or "for weeks" may show a need. So may coming home late. */
+static SafeguardPattern lateness = {"(?:was|were|been|is|arrived|came in) (?:\\w+ minutes )?late", NULL};
+static SafeguardPattern beyond_lateness = {
+    "months|terms|since|weeks|years?(?![ -]old| \\d)|with|(?:[4-9]|\\d\\d|four|five|six|seven|eight|nine|ten|several) (?:times|days|mornings)|"
+    OTHER_THAN (FIRST_NAME "|^(?-i:[A-Z][a-z]+)(?= (?:was|arrived|came)\\b)|" SCHOOL "|late|were|arrived|came|minutes|once|twice|times|on|today|"
+                "yesterday|mornings?|registration|class|(?:mon|tues|wednes|thurs|fri)day"), NULL};
 static SafeguardPattern unauthorised = {"unauthori[sz]ed", NULL};
 static SafeguardPattern beyond_living = {OTHER_THAN (
     CLOSE_RELATIVE "|liv(?:es?|ed|ing)|stay(?:s|ed|ing)?|cared|looked|after|by|family|friends?|best|"
@@ -96,6 +102,12 @@ is_routine_baby_note (const char *text)
   return rest[strspn (rest, " .;\r\n")] == '\0';
 }
 
+static gboolean
+is_occasional_lateness (const char *text)
+{
+  return has (text, &lateness) && !has (text, &beyond_lateness);
+}
+
 char *
 safeguard_triage_limit_routine (SafeguardTriage *self, SafeguardWords *words, const char *text)
 {
@@ -120,6 +132,13 @@ safeguard_triage_limit_routine (SafeguardTriage *self, SafeguardWords *words, co
       && self->level < SAFEGUARD_LEADS_TO_DANGER && is_routine_baby_note (text))
     {
       self->may_be_harm |= self->level >= SAFEGUARD_LEADS_TO_SIGN;
+      self->level = stated;
+      return NULL;
+    }
+  if (stated == SAFEGUARD_LEADS_TO_NONE && self->level == SAFEGUARD_LEADS_TO_HELP
+      && is_occasional_lateness (text))
+    {
+      self->may_be_harm = FALSE;
       self->level = stated;
       return NULL;
     }

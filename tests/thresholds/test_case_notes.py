@@ -365,5 +365,34 @@ class IndicatorsForANote(unittest.TestCase):
             self.assertEqual(caught.exception.code, 'unknown-entry')
 
 
+class FirstNotes(unittest.TestCase):
+    """The sentences are invented, and the judgements are model-labelled."""
+
+    def read(self, text):
+        record = AREA.create('concern')
+        record.add('note', text=text)
+        return {one['fact'] for one in record.events[0].get('suggested', ())}, record.evaluate().summary.action
+
+    def test_any_gift_from_an_older_or_unknown_adult_suggests_exploitation(self):
+        for text in ('Older men give her lifts and cigarettes', 'A stranger keeps sending her money',
+                     'New clothes and cash, given to her by unknown adults', 'He has a bike that an older guy gave him',
+                     'She has been getting vouchers from an older woman'):
+            self.assertIn('exploitation', self.read(text)[0], text)
+        for text in ('Her uncle bought her new trainers', 'Nan gives him lifts and money for the bus',
+                     'A man from the charity gave the family vouchers', 'She gave a present to an older woman'):
+            self.assertNotIn('exploitation', self.read(text)[0], text)
+
+    def test_staying_out_counts_in_a_longer_sentence(self):
+        self.assertIn('goes-missing', self.read('She is 14, has been staying out overnight and is tired in class')[0])
+        for text in 'He is missing his PE kit', 'Dad stayed out overnight for work', 'She was out all night camping':
+            self.assertNotIn('goes-missing', self.read(text)[0], text)
+
+    def test_occasional_lateness_is_only_recorded(self):
+        for text in 'Pupil was late twice this week', 'He was late three times last week':
+            self.assertEqual(self.read(text)[1], 'record', text)
+        for text in 'She has been late every day this term', 'Pupil was late twice this week, and was hungry and dirty':
+            self.assertNotEqual(self.read(text)[1], 'record', text)
+
+
 if __name__ == '__main__':
     unittest.main()

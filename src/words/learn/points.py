@@ -83,7 +83,7 @@ def format_row(sign: str, points: tuple[int, ...]) -> str:
 
 
 def main(action: str, folder: str, program: str, *notes: str) -> None:
-    lists = lexicon.Lists(pathlib.Path(folder))
+    lists = lexicon.Lists(pathlib.Path(folder), is_for_training=True)
     stored, output = lists.points, lists.folder / 'points.txt'
     points = learn(lists, program, [pathlib.Path(name) for name in notes])
     if action == 'write':

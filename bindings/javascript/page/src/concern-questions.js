@@ -174,7 +174,7 @@ export function concernQuestions(answers, shown, concern, suggested, tools, want
     rest: [
       noteQuestion(result.form.notes.some(one => one.id !== note.id), errors.known),
       ...result.suggested ? [/** @type {Question} */ ({id: 'suggestions', kind: 'suggestions', ask: '', suggestions,
-        hint: result.hint_words ? 'Your note as a whole sounds serious, which raises the urgency.' : null})] : [],
+        hint: result.hint_words ? 'The advice also allows for how your note reads as a whole.' : null})] : [],
       ...noteOf(answers) ? [...newConcernQuestion(concern), dateQuestion(concern)] : [],
       ...result.form.decides && !keptRecord ? [referralQuestion(concern)] : [],
       ...asked.flatMap(question => shortQuestion(question, shown, concern)),
