@@ -368,8 +368,6 @@ gboolean safeguard_import_require_date (const SafeguardNode *fields, GError **er
 
 /* --- safeguard-erasure.c */
 
-/* The id of the event that @erasure names, or NULL for a marker. */
-const char *safeguard_erasure_get_target (SafeguardEvent *erasure);
 /* Whether @erasure removed only some fields, and whether @name is one of them. */
 gboolean safeguard_erasure_has_fields (SafeguardEvent *erasure);
 

@@ -145,6 +145,9 @@ const char *safeguard_composer_pounds (SafeguardComposer *self, gint64 pence);
 
 void safeguard_composer_add_heading (SafeguardComposer *self, guint level, const char *id);
 void safeguard_composer_add_paragraph (SafeguardComposer *self, const char *id);
+/* Says which facts were confirmed from a note that has since been withdrawn or corrected, until
+ * someone says whether they are still true. A document that states a child's facts must call it. */
+void safeguard_composer_add_doubted_facts (SafeguardComposer *self);
 /* @id is the label. If @value is NULL, it is the prompt "not-recorded". */
 void safeguard_composer_add_field (SafeguardComposer *self, const char *id, const char *value);
 /* A table to fill and give to the paper. @id and each column's `heading` are ids of wording.

@@ -36,5 +36,7 @@ SafeguardProse safeguard_words_read_incident_prose (const char *text,
                                                     gboolean *has_harm);
 /* Whether @text, which may describe danger, also describes harm that is not an emergency. */
 gboolean safeguard_words_describe_harm_too (const char *text);
+/* Whether @text names a recent day or a further occasion, such as "yesterday" or "again". */
+gboolean safeguard_words_sound_recent (const char *text);
 /* Whether @text says that @fact applies now. */
 gboolean safeguard_words_state_fact (const char *text, const char *fact);

@@ -178,6 +178,17 @@ safeguard_words_describe_harm_too (const char *text)
   return has_harm;
 }
 
+gboolean
+safeguard_words_sound_recent (const char *text)
+{
+  if (strlen (text) > SAFEGUARD_WORDS_MAX_LENGTH)
+    return FALSE;
+
+  g_autofree char *plain = blank_out (normalise (text), &PATTERN_NOTHING_FURTHER);
+
+  return has (plain, &PATTERN_RECENTLY) || has (plain, &PATTERN_FURTHER);
+}
+
 /* --- an incident */
 
 /* The number or the month in the group @name, or 0. */

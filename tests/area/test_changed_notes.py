@@ -515,5 +515,65 @@ class DatedAfterItsMeeting(unittest.TestCase):
         self.assertEqual((tasks(record), self.says_why(record)), (before, False))
 
 
+class Documents(unittest.TestCase):
+    WARNINGS = {'retracted': 'A note has been withdrawn', 'corrected': 'A note has been corrected'}
+
+    def test_they_say_so_until_someone_answers(self):
+        for kind, name in (('concern', 'referral'), ('concern', 'record'), ('incident', 'notification'),
+                           ('incident', 'rapid-review'), ('incident', 'record')):
+            for how, change in CHANGES.items():
+                with self.subTest(kind=kind, document=name, change=how):
+                    record = create(kind)
+                    record.add('facts', child_seriously_harmed=True)
+                    record.add('note', text=ABUSE)
+                    record.add('note-reviewed', note='e2', sexual_abuse='confirmed')
+                    self.assertNotIn('A note has been', record.document(name, 'html').decode())
+                    change(record)
+                    page = record.document(name, 'html').decode()
+                    self.assertRegex(page, self.WARNINGS[how] + '[^<]*sexual abuse')
+                    self.assertNotIn('stepdad', page)
+                    answer(record, 'confirmed', 'sexual-abuse')
+                    self.assertNotIn('A note has been', record.document(name, 'html').decode())
+
+
+class Erasure(unittest.TestCase):
+    def erased(self, reason, *earlier, text=LATE, is_retracted=False):
+        record = create('concern')
+        for fields in {'record_keeper': 'teacher'}, *earlier:
+            record.add('facts', **fields)
+        note = record.add('note', text=text)
+        record.add('facts', reporter='teacher')
+        if is_retracted:
+            record.retract(note, reason)
+        record.erase(note, reason)
+        return record
+
+    def test_a_wrong_pupils_note_leaves_nothing(self):
+        for text in LATE, ABUSE:
+            for is_retracted in False, True:
+                record = self.erased('Wrong pupil', text=text, is_retracted=is_retracted)
+                self.assertEqual((record.evaluate().status, tasks(record)), ('closed', set()))
+
+    def test_another_reason_or_an_earlier_start_gets_the_routine_check(self):
+        for record in self.erased('A parent asked'), self.erased('Wrong pupil', {'age': 9}):
+            item, = [item for item in record.evaluate().checklist if item.state == 'due']
+            self.assertEqual((item.id.split('@')[0], item.urgency), (ASK, 'next'))
+            record.add(item.act, item.fields)
+            self.assertEqual(record.evaluate().status, 'closed')
+
+    def test_other_reports_keep_their_tasks(self):
+        self.assertIn('refer', tasks(self.erased('Wrong pupil', {'neglect': True})))
+
+    def test_a_new_entry_opens_the_record_again(self):
+        record = self.erased('Wrong pupil')
+        record.add('facts', age=9)
+        self.assertIn('find-out', tasks(record))
+
+    def test_erasing_only_a_field_withdraws_nothing(self):
+        record = create('concern')
+        record.erase(record.add('facts', record_keeper='teacher', x_name='Sam'), 'Wrong pupil', only=['x-name'])
+        self.assertIn('find-out', tasks(record))
+
+
 if __name__ == '__main__':
     unittest.main()

@@ -38,6 +38,19 @@ class DeniedNotes(unittest.TestCase):
         for moves in (deny(SERIOUS), CLOSE), (CLOSE, deny('Told gran that they were hungry and unsupervised.')):
             self.assertEqual(play(PLAN, *moves, 'wait 200').view.status, 'closed')
 
+    def test_after_closure_the_list_has_a_row_until_someone_reads_the_note(self):
+        def list_states(*moves):
+            case = play(PLAN, *moves)
+            self.assertEqual(case.view.status, 'closed')
+            return [row['state'] for row in case.record.area.list_due([case.record])]
+
+        self.assertEqual(list_states(CLOSE, deny(SERIOUS), 'wait 200'), ['check'])
+        for answer in ('note-reviewed note=n neglect=rejected',
+                       'report-decided covers=n outcome=already-known reason=Known'):
+            self.assertEqual(list_states(CLOSE, deny(SERIOUS), answer), [], answer)
+        self.assertEqual(list_states(CLOSE, deny('Sent the closing letter.')), [])
+        self.assertEqual(list_states(deny(SERIOUS), CLOSE), [])
+
 
 if __name__ == '__main__':
     unittest.main()

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""The reason for a referral or an ending may be the only place where harm is written down.
+"""A reason may be the only place where harm is written down.
 
 The wording is invented, and the judgements are model-labelled.
 """
@@ -15,6 +15,10 @@ PLAN = (f'{KEEPER} neglect; referral-received; referral-decided; wait 2; child-s
         'assessment-completed; child-in-need-plan-began; wait 19; child-seen alone; tick')
 RAPE = 'She has told her teacher that her uncle rapes her.'
 NEGLECT = 'School reports that he comes in hungry and unwashed, and there is no food at home.'
+AGAIN = 'Yesterday she told her teacher that her uncle raped her last weekend.'
+NEGLECT_TODAY = 'The children were left alone last night, and there is no food in the house.'
+ENQUIRY = (f'{KEEPER} sexual-abuse; referral-received; referral-decided; strategy-discussion; child-seen alone; tick; '
+           'wait 9')
 BELT = 'He told his teacher that dad hit him with a belt.'
 EXPLOITED = 'He was found in another town carrying drugs for older men.'
 TODAY = date(2026, 12, 10)
@@ -31,6 +35,11 @@ def refer(words):
 
 def is_checked(*moves):
     return any(step.startswith('check-for-harm') for step in play(*moves).view.steps)
+
+
+def tick_check(case):
+    check, = [step for step in case.view.steps if step.startswith('check-for-harm')]
+    return case.then(f'tick {check}')
 
 
 def has_check(record):
@@ -91,8 +100,53 @@ class Referrals(unittest.TestCase):
         self.assertEqual(case.view.urgency, 'now')
         self.assertTrue(is_checked(str(case), 'facts immediate-danger=no'))
 
-    def test_other_reasons_recount_known_harm(self):
-        self.assertFalse(is_checked('facts record-keeper=safeguarding-lead', say('referral-sent', RAPE)))
+    def test_a_school_can_say_why_it_referred(self):
+        school = 'facts record-keeper=safeguarding-lead'
+        self.assertFalse(is_checked(f'{school} sexual-abuse', say('referral-sent', AGAIN)))
+        self.assertTrue(is_checked(f'{school} neglect', say('referral-sent', RAPE)))
+
+
+class AnsweredReports(unittest.TestCase):
+    def test_a_report_explains_any_reason_until_it_is_answered(self):
+        for event in 'assessment-completed', 'no-further-action', 'early-help-began':
+            with self.subTest(event):
+                start = f'{KEEPER} neglect; referral-received; wait 2'
+                self.assertFalse(is_checked(start, say(event, NEGLECT_TODAY)))
+                self.assertFalse(is_checked(start, 'referral-decided', say(event, NEGLECT_TODAY)))
+                self.assertTrue(is_checked(start, 'referral-decided; wait 1', say(event, NEGLECT_TODAY)))
+
+    def test_a_second_disclosure_keeps_the_case_open_until_it_is_checked(self):
+        case = play(ENQUIRY, 'section-47-enquiry-completed conference=no; assessment-completed; tick; wait 30',
+                    say('case-closed', RAPE))
+        self.assertEqual(case.view.status, 'open')
+        self.assertEqual(tick_check(case).view.status, 'closed')
+
+    def test_a_step_can_recount_the_harm_that_led_to_it(self):
+        for event in 'section-47-enquiry-completed', 'initial-conference-held', 'became-looked-after':
+            with self.subTest(event):
+                self.assertFalse(is_checked(ENQUIRY, say(event, RAPE)))
+                self.assertFalse(is_checked(ENQUIRY, say(event, f'{RAPE} There has been no further incident.')))
+                self.assertTrue(is_checked(ENQUIRY, say(event, AGAIN)))
+                self.assertTrue(is_checked(ENQUIRY, say(event, EXPLOITED)))
+
+    def test_harm_that_only_reasons_describe_is_checked_once(self):
+        discussed = f'{KEEPER}; referral-received; {say("strategy-discussion", RAPE)}'
+        for start in discussed, str(tick_check(play(KEEPER, say('early-help-began', RAPE)))):
+            self.assertFalse(is_checked(start, 'wait 9', say('child-in-need-plan-began', RAPE)))
+            self.assertTrue(is_checked(start, 'wait 9', say('child-in-need-plan-began', AGAIN)))
+
+    def test_a_new_report_explains_the_second_disclosure(self):
+        self.assertFalse(is_checked(PLAN, say('child-in-need-plan-ended', NEGLECT_TODAY), 'facts neglect'))
+
+
+class EntriesWithNoRecordedTime(unittest.TestCase):
+    def test_they_count_as_typed_on_their_dates(self):
+        care = f'{KEEPER}; became-looked-after; placement-made placement-type=foster-care; wait 30'
+        for moves in f'{KEEPER}; {refer(RAPE)}; no-further-action', care:
+            with self.subTest(moves):
+                typed = play(moves)
+                self.assertTrue(typed.view.is_urgent)
+                self.assertEqual(typed.then('saved-in-a-file').view, typed.view)
 
 
 class Endings(unittest.TestCase):
@@ -120,12 +174,11 @@ class Endings(unittest.TestCase):
 
     def test_a_refused_contact_does_not_split_a_plan_from_its_next_stage(self):
         contact = 'wait 1; contact-received; no-further-action'
-        self.assertFalse(is_checked(PLAN, contact, 'child-in-need-plan-ended; early-help-began',
-                                    say('case-closed', NEGLECT)))
+        self.assertFalse(is_checked(PLAN, contact, 'child-in-need-plan-ended', say('early-help-began', NEGLECT)))
 
     def test_contacts_during_a_plan_start_no_episode(self):
         contact = 'wait 1; contact-received; no-further-action'
-        self.assertFalse(is_checked(PLAN, contact, contact, say('child-in-need-plan-ended', NEGLECT)))
+        self.assertFalse(is_checked(PLAN, contact, contact, say('became-looked-after', NEGLECT)))
 
     def test_a_reason_that_looks_back_closes_it(self):
         for words in ('Referred in March for neglect: no food in the house and missed appointments. Both resolved.',
@@ -168,12 +221,13 @@ class StoredText(unittest.TestCase):
     def test_erasing_the_reason_erases_its_facts(self):
         for how in {}, {'only': ['reason']}, {'only_replaced': True}:
             with self.subTest(how):
-                record = refuse()
+                record = refuse(words=AGAIN)
                 self.assertIn('sexual-abuse', record.to_json())
                 if 'only_replaced' in how:
                     record.correct('r', 'Wrong child', reason='Request for short breaks.')
                 record.erase('r', 'Wrong child', **how)
                 self.assertNotIn('sexual-abuse', record.to_json())
+                self.assertNotIn('reason/', record.to_json())
                 self.assertFalse(has_check(record))
 
     def test_a_changed_row_does_not_bring_them_back(self):

@@ -73,8 +73,21 @@ test('"Not now" keeps the steps, and leaves a task that asks again', async () =>
   await page.getByRole('button', {name: new RegExp(tasks.find(isCheck).name)}).first().click();
   await page.check('[name=q-child-told][value=confirmed]');
   assert.doesNotMatch(await page.innerText('main'), IDS);
-  await send(page, 'Add to the record');
+  await send(page, 'Update the record');
   assert.equal((await openTasks(page)).some(isCheck), false);
+});
+
+task('that task offers the other answers on the form too', () => pages, async ({open, check}) => {
+  const page = await disclose(await open('#concern'));
+  await openNote(page);
+  await send(page, 'Remove this entry');
+  await send(page, 'Not now');
+  await page.getByRole('button', {name: new RegExp((await openTasks(page)).find(isCheck).name)}).first().click();
+  await page.check('[name=q-child-told][value=rejected]');
+  await page.getByLabel(/significant harm/).check();
+  await check('taken-back-later');
+  await send(page, 'Update the record');
+  assert.deepEqual((await openTasks(page)).map(({id}) => id), []);
 });
 
 test('correcting a typo asks nothing', async () => {

@@ -367,6 +367,30 @@ safeguard_confirmations_propose (SafeguardPlan *plan)
     g_ptr_array_add (plan->answer.notices, word (plan->result, unanswered, "notice"));
 }
 
+char *
+safeguard_confirmations_dup_open_facts (SafeguardResult *result, gboolean is_retracted)
+{
+  const GPtrArray *checks = safeguard_common_state (result)->confirmations;
+  const SafeguardVocabulary *vocabulary = safeguard_policy_peek_vocabulary (result->context.policy);
+  g_autoptr (GPtrArray) names = g_ptr_array_new_null_terminated (0, g_free, TRUE);
+
+  for (guint i = 0; checks != NULL && i < checks->len; i++)
+    {
+      const Check *check = checks->pdata[i];
+
+      for (guint j = 0; check->is_retracted == is_retracted && j < check->open->len; j++)
+        {
+          g_autofree char *name = safeguard_vocabulary_name_fact (
+              vocabulary, (guint)safeguard_vocabulary_find (vocabulary, check->open->pdata[j]));
+
+          if (!g_ptr_array_find_with_equal_func (names, name, g_str_equal, NULL))
+            g_ptr_array_add (names, g_steal_pointer (&name));
+        }
+    }
+
+  return names->len > 0 ? g_strjoinv ("; ", (char **)names->pdata) : NULL;
+}
+
 void
 safeguard_confirmations_add_steps (SafeguardResult *result, GPtrArray *out)
 {

@@ -87,6 +87,9 @@ SafeguardNotes *safeguard_notes_combine (const GPtrArray *notes, const Safeguard
 void safeguard_confirmations_read (SafeguardResult *result);
 /* Adds a task for each such note. Call it once the plan has its status and its answer. */
 void safeguard_confirmations_propose (SafeguardPlan *plan);
+/* The names of the facts that still need an answer because their note was retracted, or otherwise
+ * because it was corrected. Returns NULL if there are none. (transfer full) */
+char *safeguard_confirmations_dup_open_facts (SafeguardResult *result, gboolean is_retracted);
 /* Adds the form for each note that still needs an answer. */
 void safeguard_confirmations_add_steps (SafeguardResult *result, GPtrArray *out);
 

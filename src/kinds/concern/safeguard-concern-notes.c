@@ -47,6 +47,45 @@ safeguard_concern_read_open_case_note (SafeguardConcernFile *file, SafeguardConc
     safeguard_text_danger_doubt_note (file->result, entry->entry.event);
 }
 
+/* Whether @worry is a note that reads as a concern, which its writer denies and nobody has read. */
+static gboolean
+is_denied_and_unread (const SafeguardWorry *worry)
+{
+  SafeguardEvent *note = worry->entry->entry.event;
+  const char *said = worry->details.notes != NULL
+                         ? safeguard_event_peek_particular (note, SAFEGUARD_FIELD_NEW_CONCERN)
+                         : NULL;
+
+  return said != NULL && safeguard_word_to_answer (said) == 0
+         && safeguard_stored_note_get_news (safeguard_event_peek_payload (note, NULL))
+                >= SAFEGUARD_NEWS_CONCERN
+         && worry->report.tasks == NULL && worry->report.named_by == NULL && !worry->is_reviewed;
+}
+
+void
+safeguard_concern_warn_of_denied_notes (SafeguardConcernFile *file)
+{
+  const SafeguardCaseEntry *closure = file->casework->closure;
+
+  for (guint i = 0; closure != NULL && i < file->worries->len; i++)
+    {
+      const SafeguardWorry *worry = file->worries->pdata[i];
+      const SafeguardCaseEntry *note = &worry->entry->entry;
+
+      if (note->position <= closure->position || note->is_late || !is_denied_and_unread (worry))
+        continue;
+
+      g_autofree char *day = safeguard_day_number_to_text (note->at.day);
+
+      safeguard_result_take_warning (
+          file->result,
+          g_strdup_printf (
+              "The note of %s, after the case closed, may describe harm. Its writer "
+              "said that it is not a new concern. Read it, and record whether you agree.",
+              day));
+    }
+}
+
 /* Danger that is over is still a sign of harm. */
 void
 safeguard_worry_end_noted_fact (SafeguardConcernFile *file, SafeguardWorry *worry, int fact)

@@ -22,22 +22,34 @@ static const char in_error[]
     = "^\\W*(((this|it|note|was|entered|added|recorded)\\s+)*(in\\s+error|by\\s+mistake)"
       "|a\\s+mistake)\\W*$";
 
+static gboolean
+says (const char *reason, const char *pattern)
+{
+  return reason != NULL && g_regex_match_simple (pattern, reason, G_REGEX_CASELESS, 0);
+}
+
+static gboolean
+only_follows_up (const SafeguardCaseEntry *entry)
+{
+  return entry->event == NULL || entry->tick != NULL
+         || g_str_equal (entry->type, SAFEGUARD_EVENT_NOTE_REVIEWED);
+}
+
 /* Whether @entry only described the child on the day that @note was typed, or only followed it up.
  */
 static gboolean
-came_with_note (const SafeguardConcernEntry *entry, SafeguardEvent *note, guint withdrawn)
+came_with_note (const SafeguardConcernEntry *entry, const SafeguardWithdrawal *note)
 {
   const SafeguardCaseEntry *base = &entry->entry;
 
-  if (base->event == NULL || base->tick != NULL
-      || g_str_equal (base->type, SAFEGUARD_EVENT_NOTE_REVIEWED))
+  if (only_follows_up (base))
     return TRUE;
 
-  gint64 typed = safeguard_event_peek_recorded (note);
+  gint64 typed = safeguard_event_peek_recorded (note->event);
 
-  return g_str_equal (base->type, SAFEGUARD_EVENT_FACTS) && entry->unknown == NULL
-         && entry->seen == NULL && entry->not_understood == NULL && base->entered <= withdrawn
-         && entry->entry.recorded != G_MININT64 && typed != G_MININT64
+  return entry->unknown == NULL && entry->seen == NULL && entry->not_understood == NULL
+         && base->entered <= note->n_versions && entry->entry.recorded != G_MININT64
+         && typed != G_MININT64
          && safeguard_moment_from_instant (entry->entry.recorded).day
                 == safeguard_moment_from_instant (typed).day;
 }
@@ -63,53 +75,33 @@ find_last_note (SafeguardHistory *history)
   return last;
 }
 
-/* A record with an earlier date may have had a reason of its own. */
+/* Whether the record has no report, and no entry but answers about the child and follow-ups. */
 static gboolean
-began_before (const SafeguardConcernFile *file, SafeguardEvent *note)
+is_bare (const SafeguardConcernFile *file)
 {
   for (guint i = 0; i < file->n_entries; i++)
-    if (file->entries[i].entry.at.day < safeguard_event_get_day_number (note))
-      return TRUE;
-
-  return FALSE;
-}
-
-static gboolean
-is_withdrawn (const SafeguardConcernFile *file)
-{
-  const SafeguardRetraction *one;
-  guint n = 0;
-
-  while ((one = safeguard_history_get_retraction (file->result->context.history, n++)) != NULL
-         && !safeguard_event_is_note (one->event))
-    continue;
-  if (one == NULL || began_before (file, one->event))
-    return FALSE;
-  for (guint i = 0; i < file->n_entries; i++)
-    if (!came_with_note (&file->entries[i], one->event, one->n_versions))
+    if (!only_follows_up (&file->entries[i].entry)
+        && !g_str_equal (file->entries[i].entry.type, SAFEGUARD_EVENT_FACTS))
       return FALSE;
   for (guint i = 0; i < file->worries->len; i++)
     if (reports_something (file->worries->pdata[i]))
       return FALSE;
+
+  return TRUE;
+}
+
+/* A record with an earlier date may have had a reason of its own. */
+static gboolean
+was_started_for (const SafeguardConcernFile *file, const SafeguardWithdrawal *note)
+{
+  for (guint i = 0; i < file->n_entries; i++)
+    if (file->entries[i].entry.at.day < note->day || !came_with_note (&file->entries[i], note))
+      return FALSE;
+
   return TRUE;
 }
 
 /* --- whether to ask before the record closes */
-
-/* Where the first version of @event was stored. */
-static guint
-find_position (SafeguardHistory *history, SafeguardEvent *event)
-{
-  const GPtrArray *versions = safeguard_history_get_versions (history);
-  guint i = 0;
-
-  while (i < versions->len
-         && g_strcmp0 (safeguard_event_get_id (versions->pdata[i]), safeguard_event_get_id (event))
-                != 0)
-    i++;
-
-  return i;
-}
 
 static gboolean
 describes_child (const SafeguardConcernFile *file, SafeguardEvent *facts)
@@ -129,10 +121,9 @@ describes_child (const SafeguardConcernFile *file, SafeguardEvent *facts)
 /* Whether the record had been started when @note was typed. A note's own form says first who keeps
  * the record, and that does not count. */
 static gboolean
-was_started_before (const SafeguardConcernFile *file, SafeguardEvent *note)
+was_started_before (const SafeguardConcernFile *file, const SafeguardWithdrawal *note)
 {
   SafeguardHistory *history = file->result->context.history;
-  guint position = find_position (history, note);
 
   for (guint i = 0; i < file->n_entries; i++)
     {
@@ -140,57 +131,20 @@ was_started_before (const SafeguardConcernFile *file, SafeguardEvent *note)
       SafeguardEvent *event = entry->entry.event;
 
       if (event != NULL && safeguard_event_is_of_type (event, SAFEGUARD_EVENT_FACTS)
-          && find_position (history, event) < position
+          && safeguard_withdrawal_find_position (history, event) < note->n_before
           && (describes_child (file, event)
-              || entry->entry.recorded + SAME_FORM < safeguard_event_peek_recorded (note)))
+              || entry->entry.recorded + SAME_FORM < safeguard_event_peek_recorded (note->event)))
         return TRUE;
     }
 
   return FALSE;
 }
 
-/* Whether the reason for withdrawing @note matches the regular expression @pattern. */
 static gboolean
-has_reason (SafeguardResult *result, SafeguardEvent *note, const char *pattern)
+may_have_own_concern (const SafeguardConcernFile *file, const GArray *withdrawals)
 {
-  g_autoptr (GHashTable) ids = g_hash_table_new (g_str_hash, g_str_equal);
-
-  g_hash_table_add (ids, (gpointer)safeguard_event_get_id (note));
-  for (guint i = 0; i < result->log->len; i++)
-    {
-      SafeguardEvent *event = result->log->pdata[i];
-      const char *corrects = safeguard_event_peek_particular (event, SAFEGUARD_FIELD_CORRECTS);
-
-      if (corrects == NULL || !g_hash_table_contains (ids, corrects))
-        continue;
-      g_hash_table_add (ids, (gpointer)safeguard_event_get_id (event));
-      if (!safeguard_event_is_of_type (event, SAFEGUARD_EVENT_RETRACTED))
-        continue;
-
-      const char *reason = safeguard_event_peek_particular (event, SAFEGUARD_FIELD_REASON);
-
-      return reason != NULL && g_regex_match_simple (pattern, reason, G_REGEX_CASELESS, 0);
-    }
-
-  return FALSE;
-}
-
-static gboolean
-was_on_wrong_child (SafeguardResult *result, SafeguardEvent *note)
-{
-  return has_reason (result, note, wrong_child);
-}
-
-static gboolean
-may_have_own_concern (const SafeguardConcernFile *file)
-{
-  const SafeguardRetraction *one;
-
-  for (guint i = 0;
-       (one = safeguard_history_get_retraction (file->result->context.history, i)) != NULL; i++)
-    if (safeguard_event_is_note (one->event)
-        && (!was_on_wrong_child (file->result, one->event)
-            || was_started_before (file, one->event)))
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardWithdrawal, note, withdrawals)
+    if (!says (note->reason, wrong_child) || was_started_before (file, note))
       return TRUE;
 
   return FALSE;
@@ -202,7 +156,7 @@ may_have_own_concern (const SafeguardConcernFile *file)
 typedef struct
 {
   SafeguardEvent *event;
-  guint position;       /* see find_position() */
+  guint position;       /* where it was first stored */
   SafeguardNotes *read; /* NULL unless it is a note */
 } Entry;
 
@@ -316,7 +270,7 @@ answers (SafeguardEvent *event, SafeguardEvent *note, const char *fact)
 static gboolean
 is_repeated (const Search *search, SafeguardEvent *note, const char *fact)
 {
-  guint position = find_position (search->plan->result->context.history, note);
+  guint position = safeguard_withdrawal_find_position (search->plan->result->context.history, note);
 
   SAFEGUARD_ARRAY_FOREACH (const Entry, entry, search->entries)
     if (entry->position > position && entry->read != NULL && repeats (entry->read, fact)
@@ -330,7 +284,7 @@ is_repeated (const Search *search, SafeguardEvent *note, const char *fact)
 static gboolean
 is_answered (const Search *search, SafeguardEvent *note, const char *fact)
 {
-  guint position = find_position (search->plan->result->context.history, note);
+  guint position = safeguard_withdrawal_find_position (search->plan->result->context.history, note);
 
   SAFEGUARD_ARRAY_FOREACH (const Entry, entry, search->entries)
     if (entry->position > position && answers (entry->event, note, fact))
@@ -348,7 +302,8 @@ was_closed_after (const Search *search, SafeguardEvent *note)
 
   return search->plan->status == SAFEGUARD_RECORD_STATUS_CLOSED && closure != NULL
          && closure->event != NULL
-         && find_position (history, closure->event) > find_position (history, note);
+         && safeguard_withdrawal_find_position (history, closure->event)
+                > safeguard_withdrawal_find_position (history, note);
 }
 
 static gboolean
@@ -364,7 +319,7 @@ leaves_danger (const Search *search, const SafeguardRetraction *note, const Safe
     return FALSE;
 
   /* What is known about this child says nothing about the child whom the note was for. */
-  return was_on_wrong_child (plan->result, note->event)
+  return says (safeguard_withdrawal_find_reason (plan->result, note->event), wrong_child)
          || (!plan->answer.danger && !is_repeated (search, note->event, fact)
              && !is_answered (search, note->event, fact));
 }
@@ -391,9 +346,11 @@ leaves_harm (const Search *search, SafeguardEvent *note, const SafeguardNotes *r
     }
   if (facts->len == 0 && is_harm (read->hint))
     g_ptr_array_add (facts, (gpointer)safeguard_hint_get_fact (read->hint));
-  if (facts->len == 0 || was_on_wrong_child (search->plan->result, note)
-      || has_reason (search->plan->result, note, in_error) || was_closed_after (search, note)
-      || is_answered (search, note, facts->pdata[0]))
+
+  const char *reason = safeguard_withdrawal_find_reason (search->plan->result, note);
+
+  if (facts->len == 0 || says (reason, wrong_child) || says (reason, in_error)
+      || was_closed_after (search, note) || is_answered (search, note, facts->pdata[0]))
     return FALSE;
   for (guint i = 0; i < facts->len; i++)
     if (!is_repeated (search, note, facts->pdata[i]))
@@ -559,20 +516,36 @@ safeguard_concern_propose_withdrawn (SafeguardPlan *plan)
   SafeguardResult *result = plan->result;
   SafeguardSummaryParts *answer = &plan->answer;
   const SafeguardConcernFile *file = safeguard_concern_peek_file (result);
+  g_autoptr (GArray) withdrawals = is_bare (file) ? safeguard_withdrawals_list (result) : NULL;
 
-  if (!is_withdrawn (file) || safeguard_text_danger_is_unchecked (&result->context))
+  if (withdrawals == NULL || withdrawals->len == 0
+      || !was_started_for (file, &g_array_index (withdrawals, SafeguardWithdrawal, 0))
+      || safeguard_text_danger_is_unchecked (&result->context))
     return FALSE;
+
+  const SafeguardWithdrawal *last
+      = &g_array_index (withdrawals, SafeguardWithdrawal, withdrawals->len - 1);
+  gboolean is_erased = safeguard_event_is_erasure (last->event);
+  SafeguardItemParts check = concern_check;
+
+  if (is_erased)
+    {
+      check.headline = "An entry was erased. Do you still have a concern about this child?";
+      check.why = "Erasing an entry does not show that there is no concern.";
+    }
   safeguard_ruling_fill_sources (SAFEGUARD_RULING (safeguard_result_get_concern (result)), answer);
   safeguard_ruling_omit_first_questions (SAFEGUARD_RULING (result));
   if (safeguard_concern_check_withdrawn_notes (plan)
-      || (may_have_own_concern (file)
-          && add_check (plan, concern_check, find_last_note (result->context.history)->event)))
+      || (may_have_own_concern (file, withdrawals) && add_check (plan, check, last->event)))
     {
       plan->status = SAFEGUARD_RECORD_STATUS_OPEN;
       return TRUE;
     }
-  answer->headline = g_strdup ("The note was withdrawn, so there is nothing to do. If it was about "
-                               "another child, add it to their record.");
+  answer->headline
+      = g_strconcat (is_erased ? "The entry was erased" : "The note was withdrawn",
+                     ", so there is nothing to do. If it was about another child, add it "
+                     "to their record.",
+                     NULL);
   answer->brief = g_strdup ("Nothing is due");
   answer->urgency = SAFEGUARD_URGENCY_NEXT;
   safeguard_summary_add_notice (answer, "If you have a concern about this child, record it again.");

@@ -2,6 +2,7 @@
 // The events that can be added to a record: the likely ones first, and the rest by stage.
 import {button, details, element} from '../elements.js';
 import {answersTo, isOpen, openItem, outcomesOf} from './checklist.js';
+import {answerCheckOfNote} from './history.js';
 import {STEP_DONE} from './progress.js';
 
 /** @typedef {import('./types').RecordView} RecordView */
@@ -51,7 +52,7 @@ export function openEvent(view, act, item) {
     openQuestion(view, item, item.asks);
     return;
   }
-  if (view.screen.open?.(view, act, item))
+  if (item && answerCheckOfNote(view, item) || view.screen.open?.(view, act, item))
     return;
   if (item)
     openItem(view, item);

@@ -28,6 +28,9 @@ export function enteredWith({record, events}, note) {
   return events.filter(event => event.type !== REVIEW && (ids.has(event.id) || event.type === 'observed' && event.note === note.id));
 }
 
+/** @param {import('./types').ChecklistItem} item */
+export const asksAboutChangedNote = ({id}) => id.split('@')[0] === 'check-confirmation';
+
 /**
  * Returns the library's question about what was confirmed from a note, if it has one.
  * @param {RecordView} view
