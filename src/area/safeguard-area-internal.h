@@ -395,6 +395,17 @@ gboolean safeguard_area_record_continues (SafeguardAreaRecord *record,
                                           SafeguardAreaRecord *copy,
                                           guint n_shared);
 
+/* --- safeguard-blanks.c */
+
+/* Fails if @correction, which @change asked for, blanks a field of @replaced that reports something
+ * or that keeps protection. */
+gboolean safeguard_blanks_check (SafeguardAreaRecord *record,
+                                 const SafeguardFields *fields,
+                                 const SafeguardEventChange *change,
+                                 SafeguardEvent *replaced,
+                                 SafeguardEvent *correction,
+                                 GError **error);
+
 /* --- safeguard-event-draft.c */
 
 /* Makes the event that @change asks for, with the id @id. It checks the fields against @fields, but
