@@ -182,6 +182,7 @@ class Endings(unittest.TestCase):
 
     def test_a_reason_that_looks_back_closes_it(self):
         for words in ('Referred in March for neglect: no food in the house and missed appointments. Both resolved.',
+                      'She was left alone overnight in February. That has not happened again.',
                       'No evidence of physical abuse or sexual abuse was found.',
                       'The children were hungry and dirty when we became involved. They are now thriving.'):
             with self.subTest(words):

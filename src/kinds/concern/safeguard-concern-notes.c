@@ -59,7 +59,25 @@ is_denied_and_unread (const SafeguardWorry *worry)
   return said != NULL && safeguard_word_to_answer (said) == 0
          && safeguard_stored_note_get_news (safeguard_event_peek_payload (note, NULL))
                 >= SAFEGUARD_NEWS_CONCERN
-         && worry->report.tasks == NULL && worry->report.named_by == NULL && !worry->is_reviewed;
+         && worry->report.tasks == NULL && !worry->is_reviewed;
+}
+
+static gboolean
+is_covered (const SafeguardConcernFile *file, const SafeguardCaseEntry *note)
+{
+  const GPtrArray *entries = file->casework->entries;
+
+  for (guint i = note->position + 1; i < entries->len; i++)
+    {
+      SafeguardEvent *later = ((const SafeguardCaseEntry *)entries->pdata[i])->event;
+
+      if (later != NULL
+          && safeguard_node_list_has (safeguard_event_peek_field (later, "covers"),
+                                      safeguard_event_get_id (note->event)))
+        return TRUE;
+    }
+
+  return FALSE;
 }
 
 void
@@ -72,7 +90,8 @@ safeguard_concern_warn_of_denied_notes (SafeguardConcernFile *file)
       const SafeguardWorry *worry = file->worries->pdata[i];
       const SafeguardCaseEntry *note = &worry->entry->entry;
 
-      if (note->position <= closure->position || note->is_late || !is_denied_and_unread (worry))
+      if (note->position <= closure->position || note->is_late || !is_denied_and_unread (worry)
+          || is_covered (file, note))
         continue;
 
       g_autofree char *day = safeguard_day_number_to_text (note->at.day);
