@@ -45,9 +45,7 @@ class DeniedNotes(unittest.TestCase):
             return [row['state'] for row in case.record.area.list_due([case.record])]
 
         self.assertEqual(list_states(CLOSE, deny(SERIOUS), 'wait 200'), ['check'])
-        for answer in ('note-reviewed note=n neglect=rejected',
-                       'report-decided covers=n outcome=already-known reason=Known'):
-            self.assertEqual(list_states(CLOSE, deny(SERIOUS), answer), [], answer)
+        self.assertEqual(list_states(CLOSE, deny(SERIOUS), 'note-reviewed note=n neglect=rejected'), [])
         self.assertEqual(list_states(CLOSE, deny('Sent the closing letter.')), [])
         self.assertEqual(list_states(deny(SERIOUS), CLOSE), [])
 

@@ -62,24 +62,6 @@ is_denied_and_unread (const SafeguardWorry *worry)
          && worry->report.tasks == NULL && !worry->is_reviewed;
 }
 
-static gboolean
-is_covered (const SafeguardConcernFile *file, const SafeguardCaseEntry *note)
-{
-  const GPtrArray *entries = file->casework->entries;
-
-  for (guint i = note->position + 1; i < entries->len; i++)
-    {
-      SafeguardEvent *later = ((const SafeguardCaseEntry *)entries->pdata[i])->event;
-
-      if (later != NULL
-          && safeguard_node_list_has (safeguard_event_peek_field (later, "covers"),
-                                      safeguard_event_get_id (note->event)))
-        return TRUE;
-    }
-
-  return FALSE;
-}
-
 void
 safeguard_concern_warn_of_denied_notes (SafeguardConcernFile *file)
 {
@@ -90,8 +72,7 @@ safeguard_concern_warn_of_denied_notes (SafeguardConcernFile *file)
       const SafeguardWorry *worry = file->worries->pdata[i];
       const SafeguardCaseEntry *note = &worry->entry->entry;
 
-      if (note->position <= closure->position || note->is_late || !is_denied_and_unread (worry)
-          || is_covered (file, note))
+      if (note->position <= closure->position || note->is_late || !is_denied_and_unread (worry))
         continue;
 
       g_autofree char *day = safeguard_day_number_to_text (note->at.day);
@@ -100,7 +81,7 @@ safeguard_concern_warn_of_denied_notes (SafeguardConcernFile *file)
           file->result,
           g_strdup_printf (
               "The note of %s, after the case closed, may describe harm. Its writer "
-              "said that it is not a new concern. Read it, and record whether you agree.",
+              "said that it is not a new concern. Read the note, and record a review of it.",
               day));
     }
 }
