@@ -131,7 +131,12 @@ class TemporaryCarer(unittest.TestCase):
     def test_a_type_after_16_weeks_suggests_the_placements_date(self):
         task = self.typed('2027-02-15').tasks['temporary-approval']
         self.assertEqual((str(task.due), task.suggested, task.state, task.urgency),
-                         ('2027-01-24', True, 'due', 'today'))
+                         ('2027-01-24', True, 'due', 'next'))
+
+    def test_its_question_reaches_a_manager_only_after_three_months(self):
+        story = self.typed('2027-06-01')
+        self.assertEqual([story.on(day).tasks['temporary-approval'].urgency for day in ('2027-09-01', '2027-09-02')],
+                         ['next', 'today'])
 
     def test_a_type_within_16_weeks_can_still_be_overdue(self):
         task = self.typed('2026-12-15').on('2027-02-15').tasks['temporary-approval']
