@@ -132,8 +132,9 @@ interface Events extends
     ['accepted' | 'returned' | 'returned-for-more-work-or-evidence']>>,
   Record<'action-reviewed', Record<'action' | 'meeting' | 'progress' | 'status' | 'what', 'text'> &
     Record<'completed-on' | 'due', 'date'>>,
-  Record<'adviser-reported' | 'channel-closed' | 'child-located' | 'early-help-ended' | 'home-education-ended' |
-    'mediated' | 'outcome-recorded' | 'transition-completed', Record<'by' | 'outcome' | 'reason', 'text'>>,
+  Record<'adviser-reported' | 'channel-closed' | 'child-located' | 'early-help-ended' | 'family-group-meeting' |
+    'home-education-ended' | 'mediated' | 'outcome-recorded' | 'transition-completed', Record<'by' | 'outcome' |
+    'reason', 'text'>>,
   Record<'agency-attended', Record<'agency' | 'by' | 'reason', 'text'> & Record<'attended', 'integer'>>,
   Record<'agency-training-reported', Record<'agency' | 'course' | 'impact', 'text'> & Record<'attended', 'integer'>>,
   Record<'agreement-drafted', Record<'boards' | 'by' | 'reason' | 'reporting' | 'roles', 'text'>>,

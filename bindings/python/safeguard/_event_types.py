@@ -88,8 +88,8 @@ EVENTS: list[tuple[str, dict[str, str]]] = [
     ('action-dropped action-signed-off', {'text': 'action by reason'}),
     ('action-moderated', {'text': 'action by reason', 'date': 'due', 'accepted|returned': 'outcome'}),
     ('action-reviewed', {'text': 'action meeting progress status what', 'date': 'completed-on due'}),
-    ('adviser-reported channel-closed child-located early-help-ended home-education-ended '
-     'mediated outcome-recorded transition-completed',
+    ('adviser-reported channel-closed child-located early-help-ended family-group-meeting '
+     'home-education-ended mediated outcome-recorded transition-completed',
      {'text': 'by outcome reason'}),
     ('agency-attended', {'text': 'agency by reason', 'integer': 'attended'}),
     ('agency-training-reported', {'text': 'agency course impact', 'integer': 'attended'}),
@@ -171,7 +171,7 @@ EVENTS: list[tuple[str, dict[str, str]]] = [
       'integer': 'pence'}),
     ('decided', {'text': 'by case decision reason', 'any': 'currency digest generated outcome source'}),
     ('decision discussion', {'text': 'item what'}),
-    ('decision-confirmed', {'text': 'meeting what', 'date': 'held-on'}),
+    ('decision-confirmed', {'date': 'held-on', 'text': 'meeting what'}),
     ('delegated substitute-named', {'text': 'person post', 'any': 'seat', 'date': 'until'}),
     ('delegation-ended stood-down', {'text': 'person post', 'any': 'seat'}),
     ('due', {'any': 'currency digest generated outcome pounds source', 'text': 'from year', 'integer': 'pence'}),
