@@ -68,8 +68,8 @@ class OneRule(unittest.TestCase):
 
     def test_answering_a_report_raises_no_other_unless_its_reason_has_other_harm(self):
         for reason, expected in ((OTHER_HARM, []), ('He was found unconscious in May. We knew this.', []),
-                                 (HARM, ['today']), ('She took an overdose last night and was seen in hospital.', ['today']),
-                                 (DANGER, ['now'])):
+                                 ('She took an overdose last night and was seen in hospital.', ['today']),
+                                 (HARM, ['today']), (DANGER, ['now'])):
             record = open_case(OTHER_HARM)
             record.add('report-decided', covers=['n'], outcome='already-known', reason=reason)
             self.assertEqual(urgencies(record), expected, reason)

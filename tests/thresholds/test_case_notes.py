@@ -384,7 +384,7 @@ class FirstNotes(unittest.TestCase):
 
     def test_staying_out_counts_in_a_longer_sentence(self):
         self.assertIn('goes-missing', self.read('She is 14, has been staying out overnight and is tired in class')[0])
-        for text in 'He is missing his PE kit', 'Dad stayed out overnight for work', 'She was out all night camping':
+        for text in 'He is missing his PE kit', 'Dad stayed out overnight for work', 'Out overnight at a sleepover':
             self.assertNotIn('goes-missing', self.read(text)[0], text)
 
     def test_occasional_lateness_is_only_recorded(self):

@@ -41,7 +41,8 @@ def is_text(field):
 def list_alarms(record, day):
     """The pressing tasks, and the questions. A dispute asks whether the child is at risk."""
     result = record.evaluate(day)
-    return ({item.id for item in result.checklist if item.state in ('due', 'overdue') and item.urgency in ('now', 'today')}
+    return ({item.id for item in result.checklist
+             if item.state in ('due', 'overdue') and item.urgency in ('now', 'today')}
             | {question.ask for question in result.summary.questions})
 
 
@@ -145,9 +146,11 @@ class NewHarm(unittest.TestCase):
         for row in read_table('reasons.tsv'):
             start = start_case(row['facts'])
             record = start.area.load(start.stored)
-            record.add(row['event'], fill(record.describe(row['event']), row['event'], {'reason': row['text']}, start.day))
+            event = row['event']
+            record.add(event, fill(record.describe(event), event, {'reason': row['text']}, start.day))
+            alarms = list_alarms(record, start.day)
             counts[row['label']] += 1
-            counts[row['label'], 'checked'] += any(alarm.startswith('check-for-') for alarm in list_alarms(record, start.day))
+            counts[row['label'], 'checked'] += any(alarm.startswith('check-for-') for alarm in alarms)
         for label in 'recount', 'new':
             print(f'{label}: {counts[label, "checked"]} of {counts[label]} get a check')
         self.assertLessEqual(counts['recount', 'checked'], counts['recount'] / 5)
