@@ -30,7 +30,8 @@ typedef enum
   SAFEGUARD_TONE_FAINT,
 } SafeguardTone;
 
-/* Colour only where a terminal shows it and NO_COLOR is not set (no-color.org). */
+/* Colour only where a terminal shows it and NO_COLOR is not set (no-color.org). @stream is NULL
+ * for a page that is saved, whose `text` the caller then takes. */
 void safeguard_page_open (SafeguardPage *self, FILE *stream);
 /* Returns FALSE if writing fails. */
 gboolean safeguard_page_close (SafeguardPage *self, FILE *stream);

@@ -45,7 +45,7 @@ void
 safeguard_page_open (SafeguardPage *self, FILE *stream)
 {
   const char *no_colour = g_getenv ("NO_COLOR");
-  gboolean is_terminal = isatty (fileno (stream));
+  gboolean is_terminal = stream != NULL && isatty (fileno (stream));
   guint height = 0;
   guint terminal_width = is_terminal ? safeguard_cli_measure_terminal (stream, &height) : 0;
 

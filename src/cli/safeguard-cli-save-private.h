@@ -40,6 +40,9 @@ void safeguard_cli_files_add_unsealed (SafeguardCliFiles *self,
                                        const char *name,
                                        GBytes *content,
                                        SafeguardCliAudience audience);
+/* The names of the unsealed files that an earlier run wrote, and that are still in the folder. A
+ * name can appear twice. (transfer full) */
+GStrv safeguard_cli_files_list_earlier (const SafeguardCliFiles *self);
 /* Adds the picture that --svg asks for. FALSE with FILE_UNWRITABLE if the name is "-". */
 gboolean safeguard_cli_files_add_picture (SafeguardCliFiles *self, const char *svg, GError **error);
 /* Creates the folder and checks the files, so that several lists can be checked before any is

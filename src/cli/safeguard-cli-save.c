@@ -199,6 +199,29 @@ read_digests (const char *path)
              : g_strdup ("");
 }
 
+GStrv
+safeguard_cli_files_list_earlier (const SafeguardCliFiles *self)
+{
+  g_autofree char *path = g_build_filename (self->folder, DIGESTS, NULL);
+  g_autofree char *digests = read_digests (path);
+  g_autoptr (GRegex) line
+      = g_regex_new ("^[0-9a-f]{64}  ([\\w.-]+)$", G_REGEX_MULTILINE | G_REGEX_RAW, 0, NULL);
+  g_autoptr (GStrvBuilder) names = g_strv_builder_new ();
+  g_autoptr (GMatchInfo) match = NULL;
+
+  for (g_regex_match (line, digests, 0, &match); g_match_info_matches (match);
+       g_match_info_next (match, NULL))
+    {
+      g_autofree char *name = g_match_info_fetch (match, 1);
+      g_autofree char *file = g_build_filename (self->folder, name, NULL);
+
+      if (g_file_test (file, G_FILE_TEST_IS_REGULAR))
+        g_strv_builder_add (names, name);
+    }
+
+  return g_strv_builder_end (names);
+}
+
 /* The list is written first and has both the old and the new digests, so that a run that is
  * interrupted between two files can be repeated. */
 static void

@@ -11,7 +11,7 @@
 static char *
 name_record (JsonObject *row)
 {
-  g_autofree char *id = safeguard_shown_name (safeguard_json_text (row, "record"));
+  g_autofree char *id = safeguard_shown_name (safeguard_json_text (row, "shown_id"));
 
   return safeguard_cli_name_record (id);
 }
@@ -33,8 +33,21 @@ describe_child (JsonObject *child)
 
   g_autofree char *name = safeguard_shown_name (worker != NULL ? worker : "No worker");
   g_autofree char *seen = safeguard_json_moment (child, "last_seen");
+  JsonArray *teams = json_object_get_array_member (child, "also_with");
+  GString *text = g_string_new (name);
 
-  return g_strconcat (name, seen != NULL ? ", last seen " : ", no visit recorded", seen, NULL);
+  for (guint i = 0; i < json_array_get_length (teams); i++)
+    {
+      g_autofree char *team = safeguard_shown_name (json_array_get_string_element (teams, i));
+
+      g_string_append_printf (text, "%s%s", i == 0 ? ", also with " : " and ", team);
+    }
+  if (seen != NULL)
+    g_string_append_printf (text, ", last seen %s", seen);
+  else
+    g_string_append (text, ", no visit recorded");
+
+  return g_string_free (text, FALSE);
 }
 
 /* Such as "NEW    004817  C. Patel, last seen Tue 3 Nov 2026", and then a line for each task. */
@@ -84,12 +97,49 @@ print_gone (JsonObject *team, SafeguardPage *page)
     }
 }
 
-/* Each list is complete in itself, because a team may be sent only its own. */
 static void
-print_team (JsonObject *answer, JsonObject *team, SafeguardPage *page)
+print_week (JsonObject *team, SafeguardPage *page)
+{
+  if (safeguard_json_length (team, "this_week") == 0)
+    return;
+
+  g_autofree char *end = safeguard_json_moment (team, "week_end");
+  g_autofree char *heading = g_strdup_printf ("Due by %s:", end);
+
+  safeguard_page_heading (page, heading);
+  for (guint i = 0; i < safeguard_json_length (team, "this_week"); i++)
+    {
+      JsonObject *task = safeguard_json_element (team, "this_week", i);
+      const char *worker = safeguard_json_text (task, "worker");
+      g_autofree char *record = name_record (task);
+      g_autofree char *first = g_strdup_printf ("       %s  ", record);
+      g_autofree char *name = safeguard_shown_name (worker != NULL ? worker : "");
+      g_autofree char *text = g_strconcat (worker != NULL ? name : "", worker != NULL ? ": " : "",
+                                           safeguard_json_text (task, "text"), NULL);
+
+      safeguard_page_paragraph (page, SAFEGUARD_TONE_PLAIN, first, text);
+    }
+}
+
+static void
+print_doubts (JsonObject *team, SafeguardPage *page)
+{
+  for (guint i = 0; i < safeguard_json_length (team, "may_be_due"); i++)
+    {
+      if (i == 0)
+        safeguard_page_heading (page, "May be due, because a code is not known:");
+      safeguard_page_paragraph (
+          page, SAFEGUARD_TONE_PLAIN, "       ",
+          safeguard_json_text (safeguard_json_element (team, "may_be_due", i), "text"));
+    }
+}
+
+/* Each list is complete in itself, because a team may be sent only its own. */
+void
+safeguard_cli_print_team (JsonObject *answer, JsonObject *team, SafeguardPage *page)
 {
   const char *out_of_date = safeguard_json_text (answer, "out_of_date");
-  const char *not_checked = safeguard_json_text (answer, "not_checked");
+  const char *not_checked = safeguard_json_text (team, "not_checked");
   JsonArray *notices = json_object_get_array_member (team, "notices");
   g_autofree char *headline = safeguard_shown_text (safeguard_json_text (team, "headline"));
 
@@ -105,6 +155,8 @@ print_team (JsonObject *answer, JsonObject *team, SafeguardPage *page)
   for (guint i = 0; i < safeguard_json_length (team, "children"); i++)
     print_child (safeguard_json_element (team, "children", i), page);
   print_gone (team, page);
+  print_week (team, page);
+  print_doubts (team, page);
   if (not_checked == NULL)
     return;
   safeguard_page_break (page);
@@ -143,5 +195,5 @@ safeguard_cli_print_teams (JsonObject *answer, SafeguardPage *page)
   for (guint i = 0; n_teams > 1 && i < n_teams; i++)
     print_danger (safeguard_json_element (answer, "teams", i), page);
   for (guint i = 0; i < n_teams; i++)
-    print_team (answer, safeguard_json_element (answer, "teams", i), page);
+    safeguard_cli_print_team (answer, safeguard_json_element (answer, "teams", i), page);
 }

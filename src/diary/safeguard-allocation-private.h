@@ -14,6 +14,9 @@ typedef struct
  * entries of @result to have them. A fed record whose rows no longer give a team keeps its last. */
 SafeguardAllocation safeguard_allocation_find (const SafeguardAreaRecord *record,
                                                const SafeguardResult *result);
+/* The SafeguardAllocations in the record's `x-also-with` that name a team, or NULL if it has no
+ * such member. (transfer container) */
+GArray *safeguard_allocation_list_others (const SafeguardAreaRecord *record);
 /* The same for every spelling of a team's name, whatever its case and padding. (transfer full) */
 char *safeguard_allocation_make_team_key (const char *team);
 /* One of the record's own members, such as "x-merged-into", or NULL. Nobody else may be using the

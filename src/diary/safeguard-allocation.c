@@ -96,6 +96,28 @@ safeguard_allocation_find (const SafeguardAreaRecord *record, const SafeguardRes
   return own;
 }
 
+GArray *
+safeguard_allocation_list_others (const SafeguardAreaRecord *record)
+{
+  const SafeguardNode *list = safeguard_record_peek_member (record, "x-also-with");
+
+  if (list == NULL)
+    return NULL;
+
+  GArray *others = g_array_new (FALSE, FALSE, sizeof (SafeguardAllocation));
+
+  SAFEGUARD_NODE_FOREACH (item, list)
+    {
+      SafeguardAllocation other
+          = {say (safeguard_node_get (item, "team")), say (safeguard_node_get (item, "worker"))};
+
+      if (other.team != NULL)
+        g_array_append_val (others, other);
+    }
+
+  return others;
+}
+
 gboolean
 safeguard_allocation_changed_since (const SafeguardAreaRecord *record, gint64 instant)
 {

@@ -7,7 +7,11 @@
 #include "area/safeguard-result-private.h"
 #include "kinds/concern/safeguard-kind-concern-private.h"
 #include "safeguard-calendar-private.h"
+#include "safeguard-list-private.h"
 #include "safeguard-task-private.h"
+
+/* A team's week is today and this many more working days. */
+static constexpr int WEEK_DAYS = 4;
 
 static void
 free_case (gpointer data)
@@ -17,6 +21,9 @@ free_case (gpointer data)
   g_clear_pointer (&self->new_tasks, g_hash_table_unref);
   g_clear_pointer (&self->queries, g_hash_table_unref);
   g_clear_pointer (&self->gone, g_array_unref);
+  g_clear_pointer (&self->others, g_array_unref);
+  g_clear_pointer (&self->doubts, g_array_unref);
+  g_clear_pointer (&self->unchecked, g_ptr_array_unref);
   g_free (self);
 }
 
@@ -120,19 +127,26 @@ safeguard_item_needs_action (const SafeguardItemParts *item)
              || item->urgency >= SAFEGUARD_URGENCY_TODAY);
 }
 
+/* If the calendar lacks that year, every day counts. */
+static SafeguardDayNumber
+add_working_days (SafeguardResult *result, int n)
+{
+  SafeguardDayNumber today = result->context.at.day;
+  SafeguardCalendar *calendar = safeguard_policy_get_calendar (result->context.policy, NULL);
+  SafeguardDayNumber day
+      = calendar != NULL
+            ? safeguard_working_days_add (safeguard_calendar_peek_working_days (calendar), today, n)
+            : 0;
+
+  return day != 0 ? day : (SafeguardDayNumber)((int)today + n);
+}
+
 /* The time of @result, on the working day before it. */
 static SafeguardMoment
 find_last_working_day (SafeguardResult *result)
 {
   const SafeguardMoment *at = &result->context.at;
-  SafeguardCalendar *calendar = safeguard_policy_get_calendar (result->context.policy, NULL);
-  SafeguardDayNumber day = calendar != NULL
-                               ? safeguard_working_days_add (
-                                     safeguard_calendar_peek_working_days (calendar), at->day, -1)
-                               : 0;
-
-  if (day == 0)
-    day = at->day - 1;
+  SafeguardDayNumber day = add_working_days (result, -1);
 
   return safeguard_moment_from_instant (MIN (safeguard_day_number_to_instant (day) + at->instant
                                                  - safeguard_day_number_to_instant (at->day),
@@ -213,6 +227,57 @@ compare_with_earlier (SafeguardTeamCases *self,
             && has_other_team (self, safeguard_allocation_find (record->stored, earlier), one));
 }
 
+static gboolean
+is_with_team (const SafeguardTeamCase *one, const char *team)
+{
+  for (guint i = 0; i < safeguard_team_case_count_holders (one); i++)
+    if (safeguard_team_case_get_holder (one, i)->team == team)
+      return TRUE;
+
+  return FALSE;
+}
+
+static void
+add_other_teams (SafeguardTeamCases *self, SafeguardTeamCase *one, SafeguardAreaRecord *record)
+{
+  g_autoptr (GArray) others = safeguard_allocation_list_others (record);
+
+  if (others == NULL)
+    return;
+  one->others = g_array_new (FALSE, FALSE, sizeof (SafeguardAllocation));
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardAllocation, given, others)
+    {
+      SafeguardAllocation other = safeguard_team_cases_keep_allocation (self, *given);
+
+      if (!is_with_team (one, other.team))
+        g_array_append_val (one->others, other);
+    }
+}
+
+static void
+add_unchecked (SafeguardTeamCases *self, SafeguardTeamCase *one, SafeguardResult *result)
+{
+  g_auto (GStrv) phrases = safeguard_concern_list_unchecked_duties (result);
+
+  if (phrases != NULL && one->unchecked == NULL)
+    one->unchecked = g_ptr_array_new ();
+  for (char **phrase = phrases; phrase != NULL && *phrase != NULL; phrase++)
+    g_ptr_array_add (one->unchecked, (gpointer)safeguard_team_cases_keep (self, *phrase));
+}
+
+/* A source can give the date of a visit that counts for no task. Returns 0 if there is none yet. */
+static SafeguardDayNumber
+find_other_visit (const SafeguardAreaRecord *record, const SafeguardResult *result)
+{
+  const char *text = safeguard_record_say_member (record, "x-last-seen");
+  SafeguardMoment seen;
+
+  return text != NULL && safeguard_moment_parse (text, NULL, &seen, NULL)
+                 && seen.day <= result->context.at.day
+             ? seen.day
+             : 0;
+}
+
 void
 safeguard_team_cases_add (SafeguardTeamCases *self, const SafeguardKeptRecord *record)
 {
@@ -231,8 +296,15 @@ safeguard_team_cases_add (SafeguardTeamCases *self, const SafeguardKeptRecord *r
           = {safeguard_team_cases_keep (self, name.id), name.kind, name.area, {name.origin.input}},
           .allocation = safeguard_team_cases_keep_allocation (
               self, safeguard_allocation_find (record->stored, result)),
+          .shown_id = keep_name (self, safeguard_record_say_member (record->stored, "x-shown-id")),
+          .last_seen = find_other_visit (record->stored, result),
+          .week_end = add_working_days (result, WEEK_DAYS),
           .is_fed = safeguard_events_are_fed (result->log),
           .is_child = result->kind == &safeguard_kind_concern};
+      if (one->shown_id == NULL)
+        one->shown_id = one->record.id;
+      add_other_teams (self, one, record->stored);
+      one->doubts = safeguard_doubts_read (self, record->stored);
       one->gone = one->is_fed ? safeguard_gone_work_list (self, record->stored, result) : NULL;
       g_ptr_array_add (self->all, one);
       g_hash_table_insert (self->by_name, &one->record, one);
@@ -241,6 +313,8 @@ safeguard_team_cases_add (SafeguardTeamCases *self, const SafeguardKeptRecord *r
     }
   one->is_open |= safeguard_result_get_status (result) != SAFEGUARD_RECORD_STATUS_CLOSED;
   one->n_unchecked_tasks = MAX (one->n_unchecked_tasks, n_unchecked);
+  if (one->is_open || n_unchecked > 0)
+    add_unchecked (self, one, result);
   if (one->is_child)
     one->last_seen = MAX (one->last_seen, safeguard_concern_find_last_visit (result));
   if (result->log->len > 0

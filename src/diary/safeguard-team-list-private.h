@@ -19,18 +19,45 @@ typedef struct
   gboolean is_kept;         /* it has not ended, because the loss waits for a person */
 } SafeguardGoneWork;
 
+/* An item of a record's `x-may-be-due`. Each string belongs to the SafeguardTeamCases. */
+typedef struct
+{
+  const char *what;
+  GPtrArray *steps;   /* the ids of the steps whose tasks depend on an unknown value */
+  gboolean is_always; /* the child is named even without such a task */
+  guint most;         /* a list names only this many children; or 0 for all */
+} SafeguardDoubt;
+
 typedef struct
 {
   SafeguardDueRecord record; /* it has no path */
+  const char *shown_id;      /* the id that workers know */
   SafeguardAllocation allocation;
+  GArray *others; /* the SafeguardAllocations of any other teams that have the child; or NULL */
   SafeguardDayNumber last_seen; /* or 0 */
+  SafeguardDayNumber week_end;  /* the fourth working day after today */
   guint n_unchecked_tasks;
   gboolean is_open, is_fed, is_child;
   gboolean has_moved; /* from another team, since the last working day */
   /* Each is NULL if it would be empty. The first two are sets of checklist ids. */
   GHashTable *new_tasks, *queries;
-  GArray *gone; /* of SafeguardGoneWork */
+  GArray *gone;         /* of SafeguardGoneWork */
+  GPtrArray *unchecked; /* a phrase for each of its duties that the source does not record */
+  GArray *doubts;       /* of SafeguardDoubt */
 } SafeguardTeamCase;
+
+/* How many teams have the child. "No team" counts as one. */
+static inline guint
+safeguard_team_case_count_holders (const SafeguardTeamCase *self)
+{
+  return 1 + (self->others != NULL ? self->others->len : 0);
+}
+
+static inline const SafeguardAllocation *
+safeguard_team_case_get_holder (const SafeguardTeamCase *self, guint i)
+{
+  return i == 0 ? &self->allocation : &g_array_index (self->others, SafeguardAllocation, i - 1);
+}
 
 struct _SafeguardTeamCases
 {
@@ -88,11 +115,10 @@ typedef struct
 typedef struct
 {
   SafeguardDueRecord record;
+  const SafeguardTeamCase *from; /* NULL if the record was not read */
   const char *team, *worker;
-  SafeguardDayNumber last_seen;
   SafeguardTeamChange change;
-  GArray *tasks;       /* of SafeguardTeamTask, with the worst first */
-  gboolean is_concern; /* it is a child's case that was read */
+  GArray *tasks; /* of SafeguardTeamTask, with the worst first */
 } SafeguardTeamEntry;
 
 typedef struct
@@ -101,11 +127,30 @@ typedef struct
   const SafeguardGoneWork *work;
 } SafeguardTeamGone;
 
+/* A task that a list mentions, although it does not ask for action today. */
 typedef struct
 {
-  const char *name;   /* NULL for "No team" */
-  GPtrArray *entries; /* of SafeguardTeamEntry, with the worst first */
-  GArray *gone;       /* of SafeguardTeamGone, with danger first and kept work last */
+  const SafeguardTeamCase *from;
+  const char *worker;
+  const SafeguardDueRow *row; /* it can be NULL only for a doubt */
+} SafeguardTeamMention;
+
+/* One kind of work that may be due. */
+typedef struct
+{
+  const SafeguardDoubt *doubt;
+  GArray *mentions; /* of SafeguardTeamMention, with the latest due date first */
+} SafeguardTeamDoubt;
+
+typedef struct
+{
+  const char *name;            /* NULL for "No team" */
+  GPtrArray *entries;          /* of SafeguardTeamEntry, with the worst first */
+  GArray *gone;                /* of SafeguardTeamGone, with danger first and kept work last */
+  GArray *deadlines;           /* of SafeguardTeamMention, with the earliest first */
+  SafeguardDayNumber week_end; /* or 0 if there are none */
+  GArray *doubts;              /* of SafeguardTeamDoubt */
+  GPtrArray *unchecked;        /* the phrases of its cases, each once */
   guint n_unchecked_tasks;
   guint n_queries; /* about its open cases */
   gboolean has_other_kinds;
@@ -126,6 +171,37 @@ SafeguardTeamList *safeguard_team_list_new (SafeguardDueList *list,
                                             const SafeguardDueRecords *gathered);
 void safeguard_team_list_free (SafeguardTeamList *self);
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (SafeguardTeamList, safeguard_team_list_free)
+
+/* --- safeguard-team-doubts.c */
+
+/* The SafeguardDoubts of @record, or NULL if it has none. (transfer full) */
+GArray *safeguard_doubts_read (SafeguardTeamCases *cases, const SafeguardAreaRecord *record);
+/* The doubt that @row depends on, or NULL. Urgent work is never in doubt. */
+const SafeguardDoubt *safeguard_doubts_find (const GArray *doubts, const SafeguardDueRow *row);
+/* An empty array of SafeguardTeamDoubt. */
+GArray *safeguard_team_doubts_new (void);
+/* A mention with no row is not added if the child already has one. */
+void safeguard_team_doubts_add (GArray *doubts,
+                                const SafeguardDoubt *doubt,
+                                SafeguardTeamMention mention);
+void safeguard_team_doubts_sort (GArray *doubts);
+/* Such as "Health assessment: P10044, P10391". (transfer full) */
+char *safeguard_team_doubt_describe (const SafeguardTeamDoubt *self);
+/* Each SafeguardTeamCase once, in the order of the mentions. (transfer container) */
+GPtrArray *safeguard_team_doubt_list_cases (const SafeguardTeamDoubt *self);
+
+/* --- safeguard-team-words.c. Each string is (transfer full). */
+
+#define SAFEGUARD_NO_TEAM "No team"
+
+char *safeguard_team_task_make_name (const SafeguardTeamTask *self);
+/* Such as "Visit the child (15 days late)". */
+char *safeguard_team_task_describe (const SafeguardTeamTask *self);
+/* Such as "Hold the review (Thu 12 Nov 2026)". */
+char *safeguard_team_deadline_describe (const SafeguardTeamMention *self);
+char *safeguard_team_make_headline (const SafeguardTeam *self, gboolean is_incomplete);
+/* A sentence that names the team's unchecked duties, or NULL if it has none. */
+char *safeguard_team_describe_unchecked (const SafeguardTeam *self);
 
 /* --- safeguard-team-output.c */
 

@@ -12,7 +12,7 @@ typedef struct
   SafeguardTeamList *list;
   SafeguardTeamCases *cases;
   GHashTable *teams;   /* from a name, or "" */
-  GHashTable *entries; /* from a SafeguardTeamCase or a SafeguardUnreadable */
+  GHashTable *entries; /* from a case's SafeguardAllocation, or a SafeguardUnreadable */
   GHashTable *unread;  /* from the source of a row to its SafeguardUnreadable */
   GHashTable *stalls;  /* the sources of the rows about stalled records */
 } Grouping;
@@ -33,6 +33,9 @@ free_team (gpointer data)
 
   g_ptr_array_unref (self->entries);
   g_array_unref (self->gone);
+  g_array_unref (self->deadlines);
+  g_array_unref (self->doubts);
+  g_ptr_array_unref (self->unchecked);
   g_free (self);
 }
 
@@ -53,8 +56,12 @@ ensure_team (const Grouping *self, const char *name)
   if (team != NULL)
     return team;
   team = g_new (SafeguardTeam, 1);
-  *team = (SafeguardTeam){name, g_ptr_array_new_with_free_func (free_entry),
-                          g_array_new (FALSE, FALSE, sizeof (SafeguardTeamGone))};
+  *team = (SafeguardTeam){name,
+                          g_ptr_array_new_with_free_func (free_entry),
+                          g_array_new (FALSE, FALSE, sizeof (SafeguardTeamGone)),
+                          g_array_new (FALSE, FALSE, sizeof (SafeguardTeamMention)),
+                          .doubts = safeguard_team_doubts_new (),
+                          .unchecked = g_ptr_array_new ()};
   g_hash_table_insert (self->teams, (gpointer)key, team);
   g_ptr_array_add (self->list->teams, team);
 
@@ -118,14 +125,16 @@ find_unread_allocation (const Grouping *self, const SafeguardUnreadable *unread)
                                                (SafeguardAllocation){unread->team, unread->worker});
 }
 
-/* @one and @unread may be NULL. A stored record stays with its team until a sync is accepted. */
+/* @holder is one of the allocations of @one, or NULL for the team that @unread gives. @one and
+ * @unread may be NULL. A stored record stays with its team until a sync is accepted. */
 static SafeguardTeamEntry *
 ensure_entry (const Grouping *self,
               const SafeguardDueRow *row,
               const SafeguardTeamCase *one,
+              const SafeguardAllocation *holder,
               const SafeguardUnreadable *unread)
 {
-  gconstpointer key = one != NULL      ? (gconstpointer)one
+  gconstpointer key = holder != NULL   ? (gconstpointer)holder
                       : unread != NULL ? (gconstpointer)unread
                                        : row->record.id;
   SafeguardTeamEntry *entry = g_hash_table_lookup (self->entries, key);
@@ -133,7 +142,7 @@ ensure_entry (const Grouping *self,
   if (entry != NULL)
     return entry;
 
-  SafeguardAllocation allocation = one != NULL ? one->allocation : (SafeguardAllocation){};
+  SafeguardAllocation allocation = holder != NULL ? *holder : (SafeguardAllocation){};
 
   if (allocation.team == NULL && unread != NULL && unread->team != NULL)
     allocation = find_unread_allocation (self, unread);
@@ -141,12 +150,8 @@ ensure_entry (const Grouping *self,
   SafeguardTeam *team = ensure_team (self, allocation.team);
 
   entry = g_new (SafeguardTeamEntry, 1);
-  *entry = (SafeguardTeamEntry){row->record,
-                                team->name,
-                                allocation.worker,
-                                one != NULL ? one->last_seen : 0,
-                                .tasks = g_array_new (FALSE, FALSE, sizeof (SafeguardTeamTask)),
-                                .is_concern = one != NULL && one->is_child};
+  *entry = (SafeguardTeamEntry){row->record, one, team->name, allocation.worker,
+                                .tasks = g_array_new (FALSE, FALSE, sizeof (SafeguardTeamTask))};
   g_hash_table_insert (self->entries, (gpointer)key, entry);
   g_ptr_array_add (team->entries, entry);
   team->has_other_kinds |= one != NULL ? !one->is_child : unread == NULL || !unread->is_unstored;
@@ -224,6 +229,74 @@ add_task (SafeguardTeamEntry *entry, SafeguardTeamTask task)
     g_array_append_val (entry->tasks, task);
 }
 
+/* Every team that has the child gets the task. If rows that were not stored move the child, the new
+ * team is warned too. */
+static void
+add_pressing_row (const Grouping *self,
+                  const SafeguardDueRow *row,
+                  const SafeguardTeamCase *one,
+                  const SafeguardUnreadable *unread)
+{
+  SafeguardTeamTask task = {row, row, find_change (self, row, one, unread)};
+  const char *new_team
+      = unread != NULL && is_warning (row) ? find_unread_allocation (self, unread).team : NULL;
+
+  for (guint i = 0; one != NULL && i < safeguard_team_case_count_holders (one); i++)
+    {
+      SafeguardTeamEntry *entry
+          = ensure_entry (self, row, one, safeguard_team_case_get_holder (one, i), unread);
+
+      add_task (entry, task);
+      if (entry->team == new_team)
+        new_team = NULL;
+    }
+  if (one == NULL || new_team != NULL)
+    add_task (ensure_entry (self, row, one, NULL, unread), task);
+}
+
+static gboolean
+is_due_this_week (const SafeguardDueRow *row, const SafeguardTeamCase *one)
+{
+  return row->state == SAFEGUARD_DUE_STATE_DUE && !row->is_suggested && row->due <= one->week_end;
+}
+
+static void
+add_deadline (const Grouping *self, const SafeguardDueRow *row, const SafeguardTeamCase *one)
+{
+  for (guint i = 0; i < safeguard_team_case_count_holders (one); i++)
+    {
+      const SafeguardAllocation *holder = safeguard_team_case_get_holder (one, i);
+      SafeguardTeam *team = ensure_team (self, holder->team);
+
+      g_array_append_val (team->deadlines, ((SafeguardTeamMention){one, holder->worker, row}));
+      team->week_end = MAX (team->week_end, one->week_end);
+    }
+}
+
+/* @row may be NULL. */
+static void
+add_doubt (const Grouping *self,
+           const SafeguardDoubt *doubt,
+           const SafeguardDueRow *row,
+           const SafeguardTeamCase *one)
+{
+  for (guint i = 0; i < safeguard_team_case_count_holders (one); i++)
+    {
+      const SafeguardAllocation *holder = safeguard_team_case_get_holder (one, i);
+
+      safeguard_team_doubts_add (ensure_team (self, holder->team)->doubts, doubt,
+                                 (SafeguardTeamMention){one, holder->worker, row});
+    }
+}
+
+static void
+count_query (const Grouping *self, const SafeguardTeamCase *one)
+{
+  self->list->n_queries++;
+  for (guint i = 0; one->is_open && i < safeguard_team_case_count_holders (one); i++)
+    ensure_team (self, safeguard_team_case_get_holder (one, i)->team)->n_queries++;
+}
+
 static void
 add_row (const Grouping *self, const SafeguardDueRow *row)
 {
@@ -242,34 +315,26 @@ add_row (const Grouping *self, const SafeguardDueRow *row)
   const SafeguardTeamCase *one = row->record.kind != NULL || (unread != NULL && unread->is_unstored)
                                      ? safeguard_team_cases_find (self->cases, &row->record)
                                      : NULL;
+  const SafeguardDoubt *doubt = one != NULL ? safeguard_doubts_find (one->doubts, row) : NULL;
 
   if (is_query (self, row, one))
-    {
-      self->list->n_queries++;
-      if (one->is_open)
-        ensure_team (self, one->allocation.team)->n_queries++;
-      return;
-    }
-  if (!is_pressing (row) && row->state != SAFEGUARD_DUE_STATE_CHECK)
-    return;
+    count_query (self, one);
+  else if (doubt != NULL && (is_pressing (row) || is_due_this_week (row, one)))
+    add_doubt (self, doubt, row, one);
+  else if (is_pressing (row) || row->state == SAFEGUARD_DUE_STATE_CHECK)
+    add_pressing_row (self, row, one, unread);
+  else if (one != NULL && is_due_this_week (row, one))
+    add_deadline (self, row, one);
+}
 
-  SafeguardTeamEntry *entry = ensure_entry (self, row, one, unread);
-  SafeguardTeamTask task = {row, row, find_change (self, row, one, unread)};
-
-  add_task (entry, task);
-  if (one == NULL || unread == NULL || !is_warning (row))
-    return;
-
-  /* If the rows that were not stored move the child, both teams are warned. */
-  const char *new_team = find_unread_allocation (self, unread).team;
-
-  if (new_team != NULL && new_team != entry->team)
-    {
-      entry = ensure_entry (self, row, NULL, unread);
-      entry->last_seen = one->last_seen;
-      entry->is_concern = one->is_child;
-      add_task (entry, task);
-    }
+/* One phrase is always the same string. */
+static void
+add_unchecked (SafeguardTeam *team, const SafeguardTeamCase *one)
+{
+  team->n_unchecked_tasks += one->n_unchecked_tasks;
+  for (guint i = 0; one->unchecked != NULL && i < one->unchecked->len; i++)
+    if (!g_ptr_array_find (team->unchecked, one->unchecked->pdata[i], NULL))
+      g_ptr_array_add (team->unchecked, one->unchecked->pdata[i]);
 }
 
 /* A team with open cases has a list even if nothing is pressing, so that it knows why. */
@@ -277,7 +342,12 @@ static void
 add_case (const Grouping *self, const SafeguardTeamCase *one)
 {
   if (one->is_open || one->n_unchecked_tasks > 0)
-    ensure_team (self, one->allocation.team)->n_unchecked_tasks += one->n_unchecked_tasks;
+    for (guint i = 0; i < safeguard_team_case_count_holders (one); i++)
+      add_unchecked (ensure_team (self, safeguard_team_case_get_holder (one, i)->team), one);
+  if (one->is_open && one->doubts != NULL)
+    SAFEGUARD_ARRAY_FOREACH (const SafeguardDoubt, doubt, one->doubts)
+      if (doubt->is_always)
+        add_doubt (self, doubt, NULL, one);
   for (guint i = 0; one->gone != NULL && i < one->gone->len; i++)
     {
       SafeguardTeamGone gone = {one, &g_array_index (one->gone, SafeguardGoneWork, i)};
@@ -328,7 +398,12 @@ safeguard_team_list_new (SafeguardDueList *list, const SafeguardDueRecords *gath
   if (self->teams->len == 0)
     ensure_team (&grouping, NULL);
   for (guint i = 0; i < self->teams->len; i++)
-    g_array_sort (((SafeguardTeam *)self->teams->pdata[i])->gone, compare_gone);
+    {
+      const SafeguardTeam *team = self->teams->pdata[i];
+
+      g_array_sort (team->gone, compare_gone);
+      safeguard_team_doubts_sort (team->doubts);
+    }
   g_ptr_array_sort (self->teams, compare_teams);
 
   return self;

@@ -181,10 +181,11 @@ class Lists(unittest.TestCase):
         self.assertIn('Immediate danger', north['notices'][0])
 
     def test_every_list_says_what_was_not_checked(self):
-        record = feed(MONDAY, assessed_late('North'), not_held=['core-group-held'])
+        record = feed(MONDAY, on_plan('North'), not_held=['core-group-held'])
         due, whole = by_team(MONDAY, record), open_area(MONDAY).list_due(record)
         self.assertIn('core groups', due.not_checked)
-        self.assertEqual(pick(due, 'state', 'name')[-1], ('not-checked', due.not_checked))
+        self.assertEqual(pick(due, 'state', 'team', 'name')[-1], ('not-checked', 'North', due.teams[0]['not_checked']))
+        self.assertIn('core groups', due.teams[0]['not_checked'])
         self.assertIn(due.not_checked, whole.answer['summary']['notices'])
         self.assertIsNone(by_team(MONDAY, feed(MONDAY, assessed_late('North'))).not_checked)
 

@@ -247,6 +247,8 @@ void safeguard_concern_form_write (SafeguardResult *result, SafeguardJson *json)
 /* Plain phrases, such as "core groups". They depend on the source, and not on the child's tasks.
  * Returns NULL if there are none, or if @result is not a concern's. (transfer full) */
 GStrv safeguard_concern_list_not_checked (SafeguardResult *result);
+/* The same, but only for the case's open stages and its unchecked tasks. (transfer full) */
+GStrv safeguard_concern_list_unchecked_duties (SafeguardResult *result);
 /* How many of the child's tasks would be open now, but cannot be checked. It is 0 if @result is not
  * a concern's. */
 guint safeguard_concern_count_unchecked_tasks (SafeguardResult *result);
