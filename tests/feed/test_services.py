@@ -18,14 +18,16 @@ class ShortBreaksTest(unittest.TestCase):
     def test_the_first_review(self):
         self.assertEqual(day(100), '2026-09-01')
         for record in typed(ASSESSED, '100 short-breaks-began'), first_load(ASSESSED, '100 short-breaks-began').record:
-            self.assertEqual(due(record), {'short-break-first-review': ('2026-12-01', 'overdue')})
+            self.assertEqual(due(record), {'short-break-first-review': ('2026-12-01', 'overdue'),
+                                           'short-break-first-visit': ('2026-12-01', 'overdue')})
 
     def test_each_later_review(self):
         history = ASSESSED, '469 short-breaks-began ; 400 looked-after-review-held ; 222 looked-after-review-held'
         self.assertEqual(day(222), '2026-05-02')
-        self.assertEqual(due(first_load(*history).record), {'short-break-review': ('2026-11-02', 'overdue')})
-        feed = first_load(*history, '100 looked-after-review-held')
-        self.assertEqual(due(feed.record), {'short-break-review': ('2027-03-01', 'due')})
+        self.assertEqual(due(first_load(*history).record)['short-break-review'], ('2026-11-02', 'overdue'))
+        feed = first_load(*history, '100 looked-after-review-held ; 100 looked-after-child-visited')
+        self.assertEqual(due(feed.record), {'short-break-review': ('2027-03-01', 'due'),
+                                            'short-break-visit': ('2027-03-01', 'due')})
 
     def test_their_end_needs_a_decision(self):
         self.assertEqual(Feed(ASSESSED, '30 short-breaks-began ; 3 short-breaks-ended').work, {'decide-next-step'})

@@ -108,8 +108,8 @@ cases:
       says: The child is 16 when care begins. For a child under 16, the leaving-care duties start on that birthday
       events: [facts: {record-keeper: social-worker, age: 16, immediate-danger: false}, became-looked-after]
     leaving-care:
-      says: A young person of 18 is a care leaver. The duties to care leavers are not included
-      events: [facts: {record-keeper: social-worker, age: 18, immediate-danger: false}, became-care-leaver]
+      says: A young person of 18 is a former relevant child
+      events: [facts: {record-keeper: social-worker, age: 18, immediate-danger: false}, became-care-leaver: {full-duties: true}]
     short-breaks: {says: A series of short breaks begins, events: [*child, short-breaks-began]}
     private-fostering: {says: The council is notified of private fostering, events: [*child, private-fostering-notified]}
     pregnancy:

@@ -19,11 +19,13 @@ tasks:
   Carry out an agreed action: [immediate-action]
   Check on children: [other-children, support-other-children, closed-too-soon, harmed-siblings]
   Update the record: [find-out, identify-child, authority-aware, attended, other-children-unrecorded,
-                      harmed-siblings-unrecorded, ask-when-care-began, open-incident]
+                      harmed-siblings-unrecorded, ask-when-care-began, ask-about-legal-basis, open-incident]
   Appoint a reviewer: [reviewer-appointed, reviewer-not-independent, suggested-new-reviewer, reviewing-officer,
                        review-commissioned]
   Check progress: [progress-monitored, hold-reviewed, actions-completed]
   Contact the family: [family-engaged]
+  Get in touch: [care-leaver-contact]
+  Allocate a worker: [allocate-worker, allocate-worker-in-care, allocate-personal-adviser]
   Share the learning: [learning-shared, brief-cascaded]
   Ask for an answer: [panel-chased]
   Follow up a referral: [chase-referral, chase-service, challenge-decision, challenge-result]

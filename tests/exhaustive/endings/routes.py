@@ -64,7 +64,10 @@ CONCERNS = [(entries, None) for entries in (
     f'{COUNCIL}; became-looked-after; placement-made; looked-after-child-visited; looked-after-review-held; '
     'went-missing; child-found-or-returned',
     f'{COUNCIL}; private-fostering-notified; private-fostering-visited',
-    f'{COUNCIL}; short-breaks-began; looked-after-review-held',
+    f'{COUNCIL}; short-breaks-began; looked-after-review-held; looked-after-child-visited',
+    'facts record-keeper=social-worker age=17; became-care-leaver full-duties=yes; left-without-worker',
+    f'{COUNCIL}; became-looked-after; left-without-worker',
+    f'{COUNCIL}; child-protection-plan-began; left-without-worker',
     f'{SCHOOL} abuse; referral-sent; no-further-action; decision-challenged',
     f'{SCHOOL_NEED}; first-day-absent',
     f'{COUNCIL} looked-after',
