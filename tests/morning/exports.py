@@ -39,7 +39,8 @@ HEADINGS = {
     'legal_status': 'lega legal_status_id person_id legal_status legal_status_start_date legal_status_end_date',
     'missing': 'miss table_id person_id missing_episode_start_date missing_episode_type missing_episode_end_date '
     'missing_rhi_offered missing_rhi_accepted',
-    'care_leavers': 'clea table_id person_id care_leaver_eligibility pathway_plan_review_date',
+    'care_leavers': 'clea table_id person_id care_leaver_eligibility pathway_plan_review_date care_leaver_in_touch '
+    'care_leaver_latest_contact',
     'involvements': 'invo involvements_id professional_id professional_role_id professional_team person_id '
     'involvement_start_date involvement_end_date referral_id',
     'professionals': 'prof professional_id staff_id professional_name',
@@ -47,6 +48,7 @@ HEADINGS = {
 }
 LACKS = {
     'liquidlogic': {'cinv_cin_plan_id'},
+    'eclipse': {'cinv_cin_plan_id'},
     'mosaic': {
         'cinv_person_id',
         'cppr_person_id',
@@ -85,6 +87,14 @@ TEAMS = [
 WORKERS = 'A. Okafor,B. Hughes,C. Patel,D. Novak,E. Reid'.split(',')
 
 
+# What an analyst puts in safeguard-codes.csv for Eclipse.
+ECLIPSE_CODES = [
+    ['column', 'value', 'means'],
+    ['clah_health_check_type', 'Health check', 'health-assessment'],
+    ['invo_professional_role_id', 'KEYWORKER', 'worker'],
+]
+
+
 def id_of(child):
     return f'{child + 4000:06}'
 
@@ -101,6 +111,7 @@ def worker_of(allocation):
 def export(morning, supplier):
     """Each table's lines, oldest first, for everything that happened before that morning and is within six years."""
     out, is_mosaic, window = collections.defaultdict(list), supplier == 'mosaic', morning - days(6 * 365)
+    is_eclipse = supplier == 'eclipse'
     own = collections.defaultdict(lambda: collections.defaultdict(list))
     for table in tables.keys() - {'person', 'visit', 'meeting'}:
         for row in tables[table]:
@@ -119,11 +130,12 @@ def export(morning, supplier):
     def outcome(flag, key):
         if is_mosaic:
             return MOSAIC_WORDS.get(flag)
+        prefix = 'OUTCOME_' if is_eclipse else ''
         comment = 'Mum said "no" to a visit,\r\nthen agreed' if sometimes(0.1, key) else ''
         names = dict.fromkeys(['NFA', 'CP_CONFERENCE', flag or 'OTHER_OUTCOMES_EXIST'])
         return (
             '{'
-            + ''.join(f'"{name}_FLAG": "{"Y" if name == flag else "N"}", ' for name in names)
+            + ''.join(f'"{prefix}{name}_FLAG": "{"Y" if name == flag else "N"}", ' for name in names)
             + f'"COMMENTS": "{comment}"}}'
         )
 
@@ -151,7 +163,8 @@ def export(morning, supplier):
             }.get(r['outcome'], 'NFA')
             if when(r) < TODAY - days(200) and sometimes(0.02, 'never finished', r['id']):
                 flag = None
-            emit('contacts', when(r), when(r), r['id'], child, r['received'], 'Police', outcome(flag, r['id']))
+            result = None if is_eclipse else outcome(flag, r['id'])  # Eclipse exports no outcomes for contacts.
+            emit('contacts', when(r), when(r), r['id'], child, r['received'], 'Police', result)
         for r in mine['referral']:
             flag = r['decided'] and (
                 'CP_TRANSFER_IN'
@@ -346,7 +359,7 @@ def export(morning, supplier):
                 past(r['ended']),
                 r['id'],
                 child,
-                r['code'] if is_mosaic else LEGAL[r['code']],
+                r['code'] if is_mosaic or is_eclipse else LEGAL[r['code']],
                 when(r),
                 past(r['ended']),
             )
@@ -357,9 +370,9 @@ def export(morning, supplier):
                 when(r),
                 r['id'],
                 child,
-                'Health Assessment',
+                'Health check' if is_eclipse else 'Health Assessment',
                 when(r),
-                None if is_mosaic else 'Completed',
+                None if is_mosaic else 'COMPLETE' if is_eclipse else 'Completed',
             )
         for r in mine['missing']:
             offered = past(r['found']) and r['interviewed'] and 'Y'
@@ -376,15 +389,22 @@ def export(morning, supplier):
                 offered,
             )
         if mine['care'] and birthday(k, 16) < morning:
-            pathway = latest('plan', morning, ['pathway'])
+            pathway, left = latest('plan', morning, ['pathway']), past(mine['care'][-1]['ended'])
+            is_leaver = pathway and left and 'care leaver' in routes[k['id']]
+
+            def last(gap):  # A care leaver's work is done at this interval.
+                return left + days((morning - left).days // gap * gap - 1)
+
             emit(
                 'care_leavers',
                 k['created'],
                 None,
                 None if is_mosaic else uuid.UUID(int=zlib.crc32(f'{child}{morning}'.encode())),
                 child,
-                'Eligible',
-                when(pathway) if pathway else None if is_mosaic else date(1900, 1, 1),
+                'Former Relevant' if is_leaver else 'Qualifying' if left else 'Eligible',
+                last(168) if is_leaver else when(pathway) if pathway else None if is_mosaic else date(1900, 1, 1),
+                'YES' if is_leaver else None,
+                last(49) if is_leaver else None,
             )
         for r, following in zip(mine['allocation'], mine['allocation'][1:] + [None]):
             referral = latest('referral', when(r))
@@ -396,7 +416,7 @@ def export(morning, supplier):
                     ended,
                     r['id'],
                     worker_of(r),
-                    'ALLWKR' if is_mosaic else 'CW',
+                    'ALLWKR' if is_mosaic else 'KEYWORKER' if is_eclipse else 'CW',
                     10 + TEAMS.index(r['team']),
                     child,
                     when(r),

@@ -19,7 +19,7 @@ import tempfile
 from datetime import date
 from pathlib import Path
 
-from exports import LACKS, TEAMS, WORKERS, export, id_of, to_csv, worker_of
+from exports import ECLIPSE_CODES, LACKS, TEAMS, WORKERS, export, id_of, to_csv, worker_of
 from faults import ASSESSMENT, CARE_VISIT, FAULTS, REVIEW, UNDECIDED, VISIT, add, change, drop, rows_of, subject, when
 from histories import OVERLAY, TODAY, at, days, meet, put, rng, routes, tables, visit, well_run
 
@@ -74,6 +74,8 @@ class Council:
             (self.folder / 'tables' / f'ssd_{table}.csv').write_bytes(
                 (found if isinstance(found, str) else to_csv(found)).encode()
             )
+        if self.supplier == 'eclipse':
+            (self.folder / 'tables' / 'safeguard-codes.csv').write_bytes(to_csv(ECLIPSE_CODES).encode())
 
     def sync(self, *words, cases='cases'):
         done = self.run('sync', *self.words(cases), *words)
@@ -205,11 +207,16 @@ def try_supplier(options, supplier, folder, check):
     check('a dry run of the first load writes nothing', not (folder / 'cases').exists())
     check('the first load is not held', not council.sync()['held'])
     council.show()
+    has_outcomes = supplier != 'eclipse'
+    if not has_outcomes:
+        planted = [fault for fault in planted if fault[2] != ('contact-decision',)]
+        check('contacts are named as not checked',
+              any(row['Status'] == 'not-checked' and 'contacts' in row['What'] for row in council.rows))
     found = [
         check(f'{name} ({id_of(k["id"])})', any(row['Team'] == team_of(k) for row in council.find(k, words)))
         for k, name, words in planted
     ]
-    print(f"  First morning: {sum(found)} of 40 planted faults are on the right team's list")
+    print(f"  First morning: {sum(found)} of {len(planted)} planted faults are on the right team's list")
     check_well_run('First morning')
     check('the list is not stale', not council.is_stale)
     k = fault('protection visit late')
@@ -245,7 +252,8 @@ def try_supplier(options, supplier, folder, check):
         'a late visit and a late review end their rows',
         not council.find(late_visit, CARE_VISIT) and not council.find(late_review, REVIEW),
     )
-    check('a late contact is listed as new', any(row['Change'] == 'new' for row in council.find(late_contact)))
+    if has_outcomes:
+        check('a late contact is listed as new', any(row['Change'] == 'new' for row in council.find(late_contact)))
     check("yesterday's work is not new", not any(row['Change'] for row in council.find(late_assessment, ASSESSMENT)))
 
     change('assessment', authorised=TODAY - days(3))(late_assessment)

@@ -289,8 +289,10 @@ def episode(kids, day, route, long=False):
         team(kids, start, 'Family Support')
         each('care', kids, started=start, ended=end)
         each('legal_status', kids, started=start, code='V4', ended=end)
+        plan(kids, start, end, 'care')
         for seen in every(start, (70, 86), (150, 172), end):
             meet(kids, seen, 'care')
+            visit(kids, seen, 'care')
     elif route == 'private':
         until = min(after(day, *((900, 1000) if long else (150, 500))), birthday(kids[0], 16))
         each('private_fostering', kids, notified=day, ended=until)
