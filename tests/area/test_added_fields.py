@@ -117,6 +117,19 @@ class BuiltInEvents(unittest.TestCase):
         for kind in HISTORIES:
             self.assertEqual(make(AREA, kind, remark='The baby is not breathing.').evaluate().summary.urgency, 'now')
 
+    def test_a_bookings_added_fields_are_listed_and_read(self):
+        area = open_with(governance={'events': {
+            f'{kind}-booked': {'name': 'Bookings', 'kind': kind, 'adds-to': 'step-booked', 'fields': {'remark': REMARK}}
+            for kind in ('dispute', 'process')}})
+        for kind, step in ('dispute', 'mediated'), ('process', 'training-held'):
+            for text, urgency in ('The baby is not breathing.', 'now'), ('My dad hits me with a belt.', 'today'):
+                with self.subTest(kind, text=text):
+                    record = make(area, kind)
+                    booking = record.add('step-booked', {'step': step, 'for': '2026-12-10', 'remark': text})
+                    self.assertEqual(column(record, f'{kind}-booked', 'remark'), [text])
+                    self.assertIn(urgency, [item.urgency for item in record.evaluate().checklist
+                                            if item.started_by == booking and item.state == 'due'])
+
     def test_changing_a_field_does_not_hide_its_text(self):
         for area in PLAIN, add_to_all(types_used, comments=REMARK), add_to_all(types_used, remark=COST):
             for kind in HISTORIES:
