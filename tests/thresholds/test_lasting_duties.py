@@ -256,6 +256,35 @@ class FamilyGroupMeeting(unittest.TestCase):
             story = self.started().on('2026-09-08').add('legal-status-changed', legal_status=status)
             self.assertEqual((self.STEP in story.tasks, self.STEP in story.undone), (False, status != 'no-order'))
 
+    def is_asked(self, story):
+        return any('15 July 2026' in notice for notice in story.result.summary.notices)
+
+    def test_going_straight_to_court_asks_for_the_outcome(self):
+        for event, fields in (('legal-status-changed', {'legal_status': 'proceedings'}),
+                              ('legal-status-changed', {'legal_status': 'interim-care-order'}),
+                              ('care-order-made', {'final': False})):
+            with self.subTest(fields):
+                story = Story('2026-09-01').add('child-in-need-plan-began').add(event, **fields)
+                self.assertTrue(self.is_asked(story))
+                self.assertNotIn(self.STEP, story.tasks)
+                self.assertFalse(self.is_asked(story.add(self.STEP, outcome='ruled-out')))
+                self.assertFalse(self.is_asked(story.on('2026-10-01').add('care-order-made', final=False)))
+
+    def test_it_is_not_asked_for_twice_or_of_the_wrong_record(self):
+        for story in (self.started(), self.started().add(self.STEP, outcome='held'), Story('2026-07-14'),
+                      Story('2026-09-01').add(self.STEP, outcome='ruled-out'), Story('2026-09-01', 'nurse')):
+            self.assertFalse(self.is_asked(story.add('legal-status-changed', legal_status='proceedings')))
+
+    def test_the_question_ends_with_the_proceedings(self):
+        for status in ('no-order', 'final-care-order', 'supervision-order'):
+            story = Story('2026-09-01').add('legal-status-changed', legal_status='proceedings').on('2026-12-01')
+            self.assertTrue(self.is_asked(story))
+            self.assertFalse(self.is_asked(story.add('legal-status-changed', legal_status=status)))
+
+    def test_it_can_be_booked(self):
+        story = self.started().add('step-booked', step=self.STEP, **{'for': '2026-09-22'})
+        self.assertIn('22 Sep 2026', story.tasks[self.STEP].to_do_label)
+
     def test_new_pre_proceedings_need_a_new_offer(self):
         story = self.started().add(self.STEP, outcome='held').on('2026-09-08')
         story.add('legal-status-changed', legal_status='no-order').on('2026-11-02')

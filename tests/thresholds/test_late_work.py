@@ -103,17 +103,29 @@ class AssessmentTest(unittest.TestCase):
                 self.assertEqual(self.find_due(keep(*SENT, *entries), '2026-10-27'), [date(2026, 11, 9)])
 
     def test_a_referral_from_an_earlier_episode_does_not_count(self):
-        for ending in ('2026-09-08', 'no-further-action'), ('2026-09-08', 'case-closed'):
+        for ending in (('2026-09-08', 'no-further-action'), ('2026-09-08', 'case-closed'),
+                       ('2026-12-14', 'child-in-need-plan-ended')):
             with self.subTest(ending):
                 record = keep(*SENT, ending, ('2027-01-04', 'assessment-started'))
                 self.assertEqual(self.find_due(record, '2027-01-05'), [date(2027, 3, 8)])
 
     def test_nothing_is_awaited_after_its_outcome(self):
-        for act in 'assessment-completed', 'no-further-action', 'child-in-need-plan-began', 'case-closed':
+        for act in ('assessment-completed', 'no-further-action', 'child-in-need-plan-began', 'case-closed',
+                    'child-in-need-review-held', 'child-in-need-plan-ended', 'core-group-held', 'review-conference-held',
+                    'child-protection-plan-ended', 'looked-after-review-held', 'ceased-to-be-looked-after',
+                    'taken-over-elsewhere', 'transferred-out'):
             with self.subTest(act):
                 record = keep(*SENT, ('2026-09-08', 'referral-decided'), ('2026-10-01', act))
                 self.assertEqual(self.find_due(record, '2026-09-30'), [date(2026, 11, 9)])
                 self.assertEqual(self.find_due(record, '2026-12-01'), [])
+
+    def test_a_late_assessment_does_not_show_that_the_case_is_still_open(self):
+        record = keep(*SENT, ('2026-09-08', 'referral-decided'))
+        for day, is_said in ('2026-11-16', True), ('2027-06-01', False):
+            summary = record.evaluate(day).summary
+            self.assertEqual('has the case' in summary.headline, is_said)
+            self.assertNotIn('Nothing is due', summary.headline)
+            self.assertIn('9 Nov 2026', str(summary))
 
 
 if __name__ == '__main__':
