@@ -50,7 +50,7 @@ def find_dependent(state, histories):
     with tempfile.TemporaryDirectory() as folder:
         overlay = Path(folder, 'without.yaml')
         overlay.write_text(yaml.dump({'safeguard-pack': 1, 'id': 'without', 'title': 'Without a state',
-                                      'needs-library': '1.16', 'overlays': 'kent', 'in-force': {'from': '2024-01-01'},
+                                      'needs-library': '1.17', 'overlays': 'kent', 'in-force': {'from': '2024-01-01'},
                                       'casework': {'states': {state: {'from': []}}}}, sort_keys=False))
         return next((lines for lines in histories if replay(lines, (str(overlay),)) != lines), None)
 

@@ -9,8 +9,8 @@ MAX_TRIES = 28
 MAX_REJECTIONS = 2
 BATCH_SIZE = 10
 # Every process has these events, so they are tried once for all of them.
-SHARED = re.compile(r'action-(agreed|changed|completed|dropped|moderated|signed-off)$|note$|step-done|immediate-risk'
-                    r'|recommendation-(received|answered)|opened|imported|paused|resumed|redated')
+SHARED = re.compile(r'action-(agreed|changed|completed|dropped|moderated|signed-off)$|note$|step-(done|booked)'
+                    r'|immediate-risk|recommendation-(received|answered)|opened|imported|paused|resumed|redated')
 # The choices on these forms depend on the record.
 FROM_RECORD = {'step-done', 'imported', 'redated', 'immediate-action-done', 'tested', 'signed', 'decided',
                'case-refused', 'corrected', 'released', 'reservation-posted', 'reservation-voided', 'review-ended',
