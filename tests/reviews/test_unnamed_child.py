@@ -79,6 +79,45 @@ class UnnamedChild(unittest.TestCase):
             incident = describe(details, {'place': 'At home'})
             self.assertEqual((list_sexes(incident), questions(incident)), ([['Male']], []))
 
+    def test_a_girl_and_a_boy_with_no_ids_are_questioned_and_stay_apart(self):
+        incident = describe(GIRL, BOY)
+        self.assertEqual([item.started_by for item in questions(incident)], ['d1'])
+        self.assertEqual(list_sexes(incident), [['Female'], ['Male']])
+        incident.add('step-done', step='identify-child')
+        self.assertEqual((list_sexes(incident), questions(incident)), ([['Female'], ['Male']], []))
+
+    def test_details_that_fit_either_child_go_to_neither(self):
+        incident = describe(GIRL, BOY, {'disability': 'Deaf'})
+        incident.add('facts', age=3)
+        tables = re.findall('<table.*?</table>', incident.document('notification', 'html').decode(), re.S)
+        self.assertEqual([re.findall('Male|Female', table) for table in tables if 'Deaf' in table], [[]])
+        self.assertEqual(list_sexes(incident), [['Female'], ['Male']])
+
+    def test_further_details_of_one_child_ask_nothing(self):
+        for first, second in ('Female', 'female'), ('F', 'Girl'), ('Not known', 'Male'), ('Boy', ' M '), ('Male', None):
+            incident = describe({'sex': first}, {'sex': second} if second else {'ethnicity': 'Indian'})
+            self.assertEqual((len(list_sexes(incident)), questions(incident)), (1, []), (first, second))
+
+    def test_correcting_the_sex_asks_nothing(self):
+        for children in [GIRL], [GIRL, BOY]:
+            incident = describe(*children)
+            incident.correct('d0', 'A typo', sex='Male')
+            self.assertEqual((len(list_sexes(incident)), questions(incident)), (1, []))
+
+    def test_every_child_has_the_rows_that_one_child_has(self):
+        def list_labels(incident):
+            tables = re.findall('<table.*?</table>', incident.document('notification', 'html').decode(), re.S)
+            return [re.findall('<th[^>]*>(.*?)</th>', table) for table in tables if re.search('Male|Female', table)]
+
+        alone, = list_labels(describe(GIRL))
+        for ids in ('A', 'B'), ('A', None), (None, None):
+            for with_facts in False, True:
+                incident = describe(*[{**child, 'child': name} if name else child
+                                      for child, name in zip((GIRL, BOY), ids)])
+                if with_facts and ids[0]:
+                    incident.correct('f', 'The first child', child=ids[0])
+                self.assertEqual(list_labels(incident), [alone, alone], (ids, with_facts))
+
 
 if __name__ == '__main__':
     unittest.main()

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Finds entries that describe a child but give no id, in an incident whose other entries do. */
+/* Finds entries that describe a child but give no id, in an incident that may have several. */
 #include "safeguard-incident-internal.h"
 
 static constexpr char STEP[] = "identify-child";
@@ -12,6 +12,49 @@ describes_unnamed_child (SafeguardEvent *details)
       return safeguard_event_peek_particular (details, SAFEGUARD_FIELD_CHILD) == NULL;
 
   return FALSE;
+}
+
+SafeguardSex
+safeguard_unnamed_child_read_sex (SafeguardEvent *details)
+{
+  static const char *const female[] = {"female", "f", "girl", NULL};
+  static const char *const male[] = {"male", "m", "boy", NULL};
+  const char *typed = safeguard_event_peek_particular (details, "sex");
+
+  if (typed == NULL || safeguard_event_peek_particular (details, SAFEGUARD_FIELD_CHILD) != NULL)
+    return SAFEGUARD_SEX_NOT_KNOWN;
+
+  g_auto (GStrv) words = g_str_tokenize_and_fold (typed, NULL, NULL);
+  gboolean is_female = FALSE, is_male = FALSE;
+
+  for (char **word = words; *word != NULL; word++)
+    {
+      is_female |= g_strv_contains (female, *word);
+      is_male |= g_strv_contains (male, *word);
+    }
+
+  return is_female == is_male ? SAFEGUARD_SEX_NOT_KNOWN
+         : is_female          ? SAFEGUARD_SEX_FEMALE
+                              : SAFEGUARD_SEX_MALE;
+}
+
+SafeguardEvent *
+safeguard_unnamed_child_find_other_sex (SafeguardResult *result)
+{
+  const GPtrArray *details = safeguard_incident_details_peek (result);
+  SafeguardSex first = SAFEGUARD_SEX_NOT_KNOWN;
+
+  for (guint i = 0; i < details->len; i++)
+    {
+      SafeguardSex sex = safeguard_unnamed_child_read_sex (details->pdata[i]);
+
+      if (first == SAFEGUARD_SEX_NOT_KNOWN)
+        first = sex;
+      else if (sex != SAFEGUARD_SEX_NOT_KNOWN && sex != first)
+        return details->pdata[i];
+    }
+
+  return NULL;
 }
 
 /* The first entry with no id, if those entries count as a child of their own. */
@@ -49,7 +92,7 @@ safeguard_unnamed_child_find (SafeguardResult *result)
   g_autoptr (GPtrArray) described = safeguard_incident_details_list_children (result);
 
   if (described->len == 0 && safeguard_children_peek (result, 0) == NULL)
-    return NULL;
+    return safeguard_unnamed_child_find_other_sex (result);
   for (guint i = 0; i < details->len; i++)
     if (describes_unnamed_child (details->pdata[i]))
       return details->pdata[i];
