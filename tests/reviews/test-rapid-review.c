@@ -226,7 +226,7 @@ test_missing_returns (void)
   g_assert_true (
       g_str_has_prefix (safeguard_summary_get_row (summary, "now"),
                         "Working day 8 of 15. 2 of 4 returns are missing: the school and the GP."));
-  assert_column (record, "2026-12-24", "status", "Received|Missing|Nil return|Missing");
+  assert_column (record, "2026-12-24", "status", "Received|Awaited|Nil return|Awaited");
   assert_item (record, "2026-12-24", RETURN ("police"), "done suggested 12-30 on 12-17");
   g_assert_true (offers (record, "2026-12-24", "reminder-sent"));
 
@@ -312,11 +312,11 @@ test_names (void)
   g_assert_cmpuint (count_notices (record, "2026-12-18"), ==, before);
   add (record, "information-received", "2026-12-17", "'by': <'Harbour Refuge'>");
   g_assert_cmpuint (count_notices (record, "2026-12-18"), ==, before + 1);
-  assert_column (record, "2026-12-18", "status", "Received|Nil return|Missing|Not requested");
+  assert_column (record, "2026-12-18", "status", "Received|Nil return|Awaited|Not requested");
 
   /* An agency can find its records after sending a nil return. */
   add (record, "information-received", "2026-12-18", "'by': <'Élan Trust'>");
-  assert_column (record, "2026-12-18", "status", "Received|Received|Missing|Not requested");
+  assert_column (record, "2026-12-18", "status", "Received|Received|Awaited|Not requested");
 }
 
 /* Compares the table with a direct count, for random requests, reminders and returns. */
