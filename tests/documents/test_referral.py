@@ -40,6 +40,21 @@ class Referral(DocumentTest):
             self.assertIn('Childminder', found['Name, role and agency'])
         self.assertNotIn('Childminder', compose_for_leeds({'type': 'facts', 'neglect': True})['Name, role and agency'])
 
+    def test_it_names_only_a_professional_who_wrote_the_whole_record(self):
+        def name_referrer(keeper, *authors):
+            events = [{'type': 'facts', 'record-keeper': keeper, 'recorded-by': author} for author in authors]
+            return fields(self.compose(*events))['Name, role and agency']
+
+        self.assertIn('Jo Zed', name_referrer('teacher', 'Jo Zed', 'Jo Zed'))
+        self.assertNotIn('Zed', name_referrer('teacher', 'Jo Zed', 'Al Zed'))
+        self.assertNotIn('Zed', name_referrer('public', 'Jo Zed'))
+
+    def test_its_chronology_leaves_out_answers_that_report_nothing(self):
+        document = self.compose({'type': 'facts', 'record-keeper': 'teacher', 'age': 9},
+                                {'type': 'facts', 'neglect': True})
+        chronology, = [rows(table) for table in document.tables if rows(table)[0][0] == 'Date']
+        self.assertEqual([row[1] for row in chronology[1:]], ['Concern reported'])
+
     def test_it_does_not_guess_which_reporter_is_referring(self):
         def name_referrer(*events):
             return fields(self.compose(*events))['Name, role and agency']

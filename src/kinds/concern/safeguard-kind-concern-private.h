@@ -223,8 +223,9 @@ char *safeguard_worry_describe (const SafeguardConcernFile *file, const Safeguar
 
 /* --- the kind's functions */
 
-/* (transfer full) */
-SafeguardListing *safeguard_concern_make_chronology (SafeguardResult *result);
+/* Unless @has_every_entry, it leaves out answers that report nothing. (transfer full) */
+SafeguardListing *safeguard_concern_make_chronology (SafeguardResult *result,
+                                                     gboolean has_every_entry);
 
 /* --- safeguard-concern-entry-words.c */
 
