@@ -292,6 +292,7 @@ static const char *const readings[][3] = {
     {"contact-1-hours", "from 8am until noon", "08:00-12:00"},
     {"contact-1-hours", "5pm to 9am", NULL},
     {"contact-1-telephone", "101", "101"},
+    {"contact-1-telephone", "999", NULL},
     {"contact-1-telephone", "253169", NULL},
     {"step-1-limit", "5", "5 days"},
     {"step-1-limit", "Within 5 Working Days", "5 working days"},

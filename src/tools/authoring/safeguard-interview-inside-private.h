@@ -62,7 +62,7 @@ SafeguardReplyReader safeguard_reply_read_area, safeguard_reply_read_first_day,
     safeguard_reply_read_choice, safeguard_reply_read_choices, safeguard_reply_read_duty,
     safeguard_reply_read_facts, safeguard_reply_read_text, safeguard_reply_read_number,
     safeguard_reply_read_money, safeguard_reply_read_limit, safeguard_reply_read_hours,
-    safeguard_reply_read_telephone, safeguard_reply_read_page;
+    safeguard_reply_read_telephone, safeguard_reply_read_full_telephone, safeguard_reply_read_page;
 /* For the questions that start from the model. */
 SafeguardReplyReader safeguard_reply_read_council, safeguard_reply_read_start_date,
     safeguard_reply_read_names, safeguard_reply_read_day_counts, safeguard_reply_read_quorum,

@@ -373,19 +373,30 @@ safeguard_reply_read_hours (const SafeguardInterview *interview,
 }
 
 void
-safeguard_reply_read_telephone (const SafeguardInterview *interview,
-                                SafeguardReply *reply,
-                                const char *text)
+safeguard_reply_read_full_telephone (const SafeguardInterview *interview,
+                                     SafeguardReply *reply,
+                                     const char *text)
 {
   guint digits = 0;
 
   for (const char *c = text; *c != '\0'; c++)
     digits += g_ascii_isdigit (*c) ? 1 : 0;
-  /* Anything longer than 101 but shorter than a full number is incomplete. */
-  if (digits >= 10 || (digits == 3 && strlen (text) == 3))
+  if (digits >= 10)
     safeguard_reply_take (reply, text, text);
   else
     safeguard_reply_refuse (reply, "Type the full telephone number, including the area code.");
+}
+
+/* For a contact that may be the police or the NHS. Answers already give 999 for an emergency. */
+void
+safeguard_reply_read_telephone (const SafeguardInterview *interview,
+                                SafeguardReply *reply,
+                                const char *text)
+{
+  if (g_str_equal (text, "101") || g_str_equal (text, "111"))
+    safeguard_reply_take (reply, text, text);
+  else
+    safeguard_reply_read_full_telephone (interview, reply, text);
 }
 
 void

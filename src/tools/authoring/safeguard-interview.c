@@ -25,6 +25,7 @@ static const Reading readings[] = {
     {"duty", "choice", safeguard_reply_read_duty},
     {"facts", "choices", safeguard_reply_read_facts},
     {"first-day", "day", safeguard_reply_read_first_day},
+    {"full-telephone", "text", safeguard_reply_read_full_telephone},
     {"hours", "text", safeguard_reply_read_hours},
     {"limit", "text", safeguard_reply_read_limit},
     {"money", "money", safeguard_reply_read_money},
