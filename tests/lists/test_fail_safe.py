@@ -136,6 +136,12 @@ class PrintedList(FolderTest):
         self.assertLess(whole.count('M1'), 9)
         self.assertEqual(own.count('M1'), 9)
 
+    def test_work_for_today_does_not_hide_overdue_work_from_the_headline(self):
+        today = make('dispute', 'D1', ('raised', {'by': 'school', 'parties': ['school', 'police']}))
+        answer = ask(today, late_meeting('police', 'health', 'probation'))
+        self.assertGreater(answer['counts']['today'], 0)
+        self.assertIn(f'{answer["counts"]["overdue"]} actions are overdue', answer['summary']['headline'])
+
     def test_the_heading_and_the_summary_have_the_same_counts(self):
         records = [make('concern', 'C2', ('facts', {'sexual-abuse': 'yes'})), late_concern(), late_incident(),
                    meeting('M1', action('A1', due='2026-12-08'), action('A2'))]

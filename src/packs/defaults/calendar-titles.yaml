@@ -13,6 +13,9 @@ tasks:
   Review meeting: [first-review-conference, review-conference, looked-after-first-review, looked-after-second-review,
                    looked-after-later-review, early-care-review, need-plan-review, early-help-review]
   Meeting: [rapid-review-convened, teleconference-held, child-death-response, mediated, channel-panel-held, marac-held]
+  Meeting with the family: [core-group, later-core-group, family-group-meeting]
+  Write a plan: [care-plan, pathway-plan, plan-for-baby, plan-for-unborn-baby]
+  Agree the arrangements: [placement-plan, plan-discharge, plan-leaving-hospital]
   Manager's review: [manager-review, review-judgement, review-delay, review-failed-visits, assessment-overrun]
   Decision: [criteria-met, recommendation-made, confirm-placement, approve-leaving]
   Agree the next steps: [immediate-action-determined, improvements-considered, involve-council, family-until-safe]
