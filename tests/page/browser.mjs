@@ -36,8 +36,25 @@ const SHORT_LIVED = ['--js-flags=--liftoff-only --wasm-lazy-validation'];
 export const launch = (options = []) => chromium.launch({
   executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium', args: [...QUIET, ...options]});
 
-/** Waits until the answer is that to all that was entered. */
-export const answered = page => page.locator('[aria-busy]').first().waitFor({state: 'detached'});
+/** Runs in the page. Returns each text that has "null" or the like, or an entry's id that no entry on the screen is labelled with. */
+function findMeaninglessText() {
+  const labelled = [...document.querySelectorAll('[data-entry]')].map(label => label.dataset.entry);
+  const texts = document.createTreeWalker(document.getElementById('main') ?? document.body, NodeFilter.SHOW_TEXT);
+  const found = [];
+  while (texts.nextNode()) {
+    const {data} = texts.currentNode;
+    const ids = data.match(/(?<![\w-])e\d+(?![\w-])/g) ?? [];
+    if (/\b(null|undefined|NaN)\b|\[object /.test(data) || ids.some(id => !labelled.includes(id)))
+      found.push(data);
+  }
+  return found;
+}
+
+/** Waits until the answer is that to all that was entered. Every test does, so this also checks the words of every screen. */
+export async function answered(page) {
+  await page.locator('[aria-busy]').first().waitFor({state: 'detached'});
+  assert.deepEqual(await page.evaluate(findMeaninglessText), []);
+}
 
 /** Presses a button, and waits for what it does. */
 export async function press(page, name) {

@@ -206,3 +206,15 @@ test('a board paper for a quarter is shown and saved, and a wrong period is mark
   await choose('');
   assert.match(await page.innerText('main'), /What is missing/);
 });
+
+test('one click saves the paper for a period that was just typed, and the year screen still leads to the yearly report', async () => {
+  const sample = fileURLToPath(new URL('../../examples/files/office/', import.meta.url));
+  const page = await opened(readdirSync(sample).map(name => file(name, readFileSync(sample + name))));
+  await page.fill('#q-period', '2025-26 Q3');
+  assert.equal((await press(page, /^Save the (Word draft|paper)/)).name, 'board-paper-2025-26-Q3.docx');
+  for (const name of ['See what is overdue', 'Draft the yearly report']) {
+    await page.getByRole('button', {name}).click();
+    await answered(page);
+  }
+  assert.match((await press(page, 'Save the Word draft')).name, /^yearly-report/);
+});

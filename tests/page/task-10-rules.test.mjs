@@ -319,3 +319,20 @@ test('a record says when the rules that it was saved with are missing', async ()
     assert.equal(await warning().count(), files.length);
   }
 });
+
+task('a council’s numbers are full ones, and do not follow the rules to another council', () => pages, async ({open, check}) => {
+  const page = await open('#rules');
+  await adopt(page);
+  await change(page, 'Children\'s social care in office hours', {'Phone number': '999'});
+  assert.match(await errors(page).innerText(), /full telephone number/);
+  await page.getByLabel('Phone number', {exact: true}).fill('01632 960001');
+  await press(page, 'Use this rule');
+  assert.match(await page.innerText('main'), /01632 960001/);
+  await changeLink(page, 'Whose rules').click();
+  await chooseArea(page, 'Kent');
+  await press(page, 'Use this rule');
+  await page.getByText('they have been removed').waitFor();
+  assert.doesNotMatch(await page.innerText('main'), /01632 960001/);
+  assert.match(await line(page).innerText(), /Kent.*the executive on 1 Apr 2026/);
+  await check('rules-other-council');
+});

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 import {areaField} from './area-field.js';
-import {element, details, keepInPlace} from './elements.js';
+import {button, element, details, keepInPlace} from './elements.js';
 import {choice, idOf, showChoice} from './choice.js';
 import {suggestionsField} from './suggestions.js';
 
@@ -169,6 +169,18 @@ function groupsField({id: name, ask, hint, foldedAs}, answers, changed) {
 }
 
 /**
+ * @param {string[]} answers
+ * @param {HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement} field
+ */
+const usualAnswers = (answers, field) => element('div', {class: 'sg-buttons govuk-!-margin-top-3', role: 'group', 'aria-label': 'Usual answers'},
+  ...answers.map(answer => button(answer, () => {
+    field.value = answer;
+    for (const type of ['input', 'change'])
+      field.dispatchEvent(new Event(type, {bubbles: true}));
+    field.focus();
+  })));
+
+/**
  * A field that stays where it is while its error and its note change.
  * @param {Question} question
  * @param {import('./types').Answers} answers
@@ -198,7 +210,7 @@ export function makeField(question, answers, changed) {
   } else {
     const {label, field} = question.kind === 'list' ? list(question, value, changed) : typed(question, value, changed);
     node.append(label, question.hint ? element('div', {id: `${id}-hint`, class: 'govuk-hint'}, question.hint) : '',
-      error, field, note);
+      error, field, note, question.usual ? usualAnswers(question.usual, field) : '');
   }
   return {
     node,

@@ -61,6 +61,8 @@ export interface Question {
   options?: Option[];
   groups?: { name: string; options: Option[] }[];
   inline?: boolean;
+  /** For `text`: usual answers, each with a button that enters it. */
+  usual?: string[];
   /** How many checkboxes to show at first. */
   firstOptions?: number;
   /** For an area: looks up what has been typed. */

@@ -131,6 +131,21 @@ export async function firstForm(view) {
 }
 
 /**
+ * Returns the field that says who took a step, without the agencies that have no part in the disagreement.
+ * @param {RecordView} view
+ * @param {Property} all
+ * @returns {Property}
+ */
+export function actorField({events, agencyGroups}, all) {
+  const involved = events.flatMap(event => [event.by ?? [], event.parties ?? []].flat());
+  const choices = all.oneOf ?? [];
+  const parties = choices.filter(choice => involved.includes(choice.enum[0]));
+  const posts = choices.filter(choice => !parties.includes(choice) && !agencyGroups.some(({ids}) => ids.includes(choice.enum[0])));
+  return parties.length === 0 ? all
+    : {...all, oneOf: [...parties, ...posts], description: 'For a head of service or another manager, select their agency.'};
+}
+
+/**
  * Returns what a step's form starts with: the agency whose turn it is, and for an escalation the challenge so far.
  * @param {RecordView} view
  * @param {string} type

@@ -2,6 +2,7 @@
 // What the year and report screens share: they open files, ask the library, and show its answer or its error.
 import {areaQuestion} from '../area.js';
 import {markOutOfDate} from '../busy.js';
+import {clicksIn} from '../clicks.js';
 import {button, element, paragraph} from '../elements.js';
 import {showErrors} from '../error-summary.js';
 import {makeField} from '../fields.js';
@@ -70,8 +71,10 @@ export function officeScreen(tools, makeView) {
   let date = '';
   const today = () => tools.now().slice(0, 10);
 
+  let refreshed = Promise.resolve();
+
   const refresh = (focus = false) => {
-    update([], focus).catch(tools.fail);
+    refreshed = update([], focus).catch(tools.fail);
   };
   /** @param {File[]} files @param {boolean} [areReturns] */
   const add = (files, areReturns) => {
@@ -83,6 +86,7 @@ export function officeScreen(tools, makeView) {
   const privacy = paragraph('Your files stay on this computer. This page does not send them anywhere or change them.', 'sg-note');
   const files = filesPanel(view.hint, {add, changed: refresh, close: closeFiles});
   const node = element('div', {class: 'sg-office'}, heading, view.introduction, privacy, reading, view.node, files.node, view.below);
+  const clicked = clicksIn(node);
 
   /** @param {import('../error-summary.js').Problem[]} problems @param {boolean} focus */
   function showProblems(problems, focus) {
@@ -139,6 +143,7 @@ export function officeScreen(tools, makeView) {
         show(null);
         throw error;
       });
+      await clicked();
     }
     if (request !== requests)
       return;
@@ -180,8 +185,10 @@ export function officeScreen(tools, makeView) {
     await update(refusals, true);
   }
 
-  /** Returns the library's answer once it allows for every total that has been typed, or null if there is none. */
+  /** Returns the library's answer once it allows for everything that has been typed, or null if there is none. */
   async function latest() {
+    for (let awaited = null; awaited !== refreshed;)
+      await (awaited = refreshed);
     while (isOpen && shown && shownAnswers !== office.answersText())
       await update([], false);
     return isOpen ? shown : null;

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-// A review or an observation names its note by an id, which means nothing to a reader.
+// A review or an observation names its note by an id, and so does a decision for its reports. An id means nothing to a reader.
 import {dayInWords} from '../days.js';
+import {doneLabel} from './progress.js';
 
 /** @typedef {import('./types').Schema} Schema */
 
 const LINKED_TO_NOTE = ['note-reviewed', 'observed'];
+const REPORTS = ['note', 'note-reviewed', 'facts', 'observed'];
 const MAX_QUOTED = 60;
 
 /** @param {import('./types').StoredEvent} note */
@@ -33,9 +35,27 @@ export function withNoteNames({events, record}, type, schema) {
 }
 
 /**
- * The same for all of a record's schemas.
- * @param {Parameters<typeof withNoteNames>[0]} view
+ * Returns the schema of a decision, with words for each report that it can cover. Any other schema is returned as it is.
+ * @param {import('./types').RecordView} view
+ * @param {Schema} schema
+ * @returns {Schema}
+ */
+function withReportNames(view, schema) {
+  const {covers} = schema.properties;
+  if (!covers || covers.items?.oneOf)
+    return schema;
+  const covered = new Set(view.record.events.flatMap(event => event.covers ?? []));
+  const names = new Map(view.events.filter(({id, type}) => REPORTS.includes(type) || covered.has(id))
+    .map(one => [one.id, one.type === 'note' ? nameOf(one) : `${dayInWords(one.at, 'short')}: ${doneLabel(view, one.type)}`]));
+  /** @type {import('./types').Choice[]} */
+  const oneOf = [...new Set([...names.keys(), ...covered])].map(id => ({enum: [id], title: names.get(id) ?? 'A report that was removed'}));
+  return {...schema, properties: {...schema.properties, covers: {...covers, items: {type: 'string', oneOf}}}};
+}
+
+/**
+ * Returns all of a record's schemas, with words for the notes and reports that they can name.
+ * @param {import('./types').RecordView} view
  * @param {Record<string, Schema>} schemas
  */
 export const withAllNoteNames = (view, schemas) =>
-  Object.fromEntries(Object.entries(schemas).map(([type, schema]) => [type, withNoteNames(view, type, schema)]));
+  Object.fromEntries(Object.entries(schemas).map(([type, schema]) => [type, withReportNames(view, withNoteNames(view, type, schema))]));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // The screen for a stored record of any kind. It has three pages: a new record, a form, and the record with its answer.
 // A file in ../screens says what is particular to one kind. `RecordScreen` in types.d.ts describes that.
-import {restsOn} from '../answer.js';
+import {restsOn, warnsAboutFamily} from '../answer.js';
 import {markOutOfDate} from '../busy.js';
 import {clicksIn} from '../clicks.js';
 import {cleanText, dangerIn, mostCertain} from '../danger.js';
@@ -32,6 +32,8 @@ import {stepForm} from './step-form.js';
 
 // The library dates these from the moment when they are entered, so that the latest one counts.
 const UNDATED = ['facts', 'note', 'note-reviewed'];
+const WARNING_LIFTED = 'warning-lifted';
+const MAX_ACTORS = 30;
 const NOT_ADDED = 'What you entered has not been added to the record. Are you sure you want to delete it?';
 
 /**
@@ -51,12 +53,15 @@ export const loadRecord = (tools, answers) => AreaRecord.load(tools, JSON.parse(
  * @returns {Form}
  */
 function formFor(view, type, {schema = view.schemas[type], fixed = {}, values, ...others}) {
-  const hidden = [...Object.keys(fixed), ...UNDATED.includes(type) ? ['at'] : []];
+  const hasWarning = warnsAboutFamily(view.evaluation.summary);
+  const hidden = [...Object.keys(fixed), ...UNDATED.includes(type) ? ['at'] : [], ...hasWarning ? [] : [WARNING_LIFTED]];
+  const properties = {...withNoteNames(view, type, schema).properties};
+  if (view.screen.actorField && Number(properties.by?.oneOf?.length) > MAX_ACTORS && !schema.required.includes('by'))
+    properties.by = view.screen.actorField(view, properties.by);
   return {
     title: schema.title,
     confirmation: `Recorded: ${doneLabel(view, type)}`,
-    schema: {...schema, properties: Object.fromEntries(Object.entries(withNoteNames(view, type, schema).properties)
-      .filter(([name]) => !hidden.includes(name)))},
+    schema: {...schema, properties: Object.fromEntries(Object.entries(properties).filter(([name]) => !hidden.includes(name)))},
     values: {at: view.tools.now().slice(0, 10), ...values},
     apply: (record, fields) => record.add(type, {...fields, ...fixed, ...view.author}),
     ...others,
@@ -298,10 +303,12 @@ function show(screen, tools, answers, earlier) {
     const card = element('div', {}, evaluation.summary.danger ? null : answer);
     // A long list of tasks must not push "Save record" out of sight on a desktop.
     const columns = tasks === undefined ? [[card, actions(view)], beside] : [[card, tasks], [actions(view), ...beside]];
+    const basis = restsOn(evaluation);
+    const history = historyOf(view, [above, answer, tasks, ...beside, ...below, basis, document.getElementById('danger')]);
     return [paragraph(`${screen.name} ${record.id}, ${record.areaName}`, 'sg-of'), statusLine(evaluation), ...messages, missingRulesNote(record), above,
       element('div', {class: columns[1].some(Boolean) ? 'sg-two' : 'sg-narrow'}, ...columns.map(column => element('div', {}, ...column))),
-      ...below, element('div', {class: 'sg-narrow'}, isHistoryFolded ? details('See or change every entry', historyOf(view)) : historyOf(view),
-        restsOn(evaluation), paragraph(basedOn(evaluation, tools), 'sg-onlyprint'))].flatMap(one => one ?? []);
+      ...below, element('div', {class: 'sg-narrow'}, isHistoryFolded ? details('See or change every entry', history) : history,
+        basis, paragraph(basedOn(evaluation, tools), 'sg-onlyprint'))].flatMap(one => one ?? []);
   }
 
   /** @param {RecordView} view @param {import('./types').Sections} sections */

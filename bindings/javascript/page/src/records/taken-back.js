@@ -4,8 +4,8 @@ import {paragraph} from '../elements.js';
 
 /** @typedef {import('./types').RecordView} RecordView */
 /** @typedef {import('./types').StoredEvent} StoredEvent */
-/** @typedef {{note: StoredEvent, how: 'corrected' | 'removed' | 'erased', reason: string, sameForm: Entry[]}} TakenBack */
-/** @typedef {{id: string, words: string}} Entry */
+/** @typedef {{note: StoredEvent, how: 'corrected' | 'removed' | 'erased', reason: string, sameForm: Answer[]}} TakenBack */
+/** @typedef {{id: string, field?: string, words: string}} Answer an entry, or one field of it */
 
 const REVIEW = 'note-reviewed';
 const OTHERS = 'same-form';
@@ -49,6 +49,26 @@ function suggestsLess({events}, note) {
   return facts(note).some(fact => !now.includes(fact));
 }
 
+/** @param {Answer} answer */
+const keyOf = ({id, field}) => field ? `${id}/${field}` : id;
+
+/**
+ * Takes back some facts in an entry, and keeps the others. A correction leaves the old answers readable, so erasing enters the others again.
+ * @param {RecordView} view
+ * @param {RecordView['record']} record
+ * @param {StoredEvent} event
+ * @param {Pick<TakenBack, 'how' | 'reason'> & {chosen: string[], kept: string[]}} change
+ */
+async function takeBackFacts(view, record, event, {how, reason, chosen, kept}) {
+  if (how === 'erased') {
+    const again = Object.fromEntries([...kept, 'at', 'recorded-by'].filter(name => name in event).map(name => [name, event[name]]));
+    return (await record.add(event.type, again)).erase(event.id, reason, view.author);
+  }
+  /** @param {string} name */
+  const noAnswer = name => view.schemas[event.type].properties[name].oneOf?.some(choice => choice.enum[0] === 'unknown') ? 'unknown' : '';
+  return record.correct(event.id, reason, {...Object.fromEntries(chosen.map(name => [name, noAnswer(name)])), ...view.author});
+}
+
 /**
  * Returns the form that asks about whatever came with the note, or null if nothing did.
  * @param {RecordView} view the record after the change
@@ -70,14 +90,20 @@ export function takenBackForm(view, {note, how, reason, sameForm}) {
       ...Object.fromEntries(facts),
       ...others.length > 0 ? {[OTHERS]: {type: 'array', title: `Other answers to ${verb}`,
         description: 'These were entered with the note. Leave any that are true of this child.',
-        items: {type: 'string', oneOf: others.map(({id, words}) => ({enum: [id], title: words}))}}} : {}}},
+        items: {type: 'string', oneOf: others.map(one => ({enum: [keyOf(one)], title: one.words}))}}} : {}}},
     button: 'Update the record',
     cancel: 'Not now',
     confirmation: check ? `The note has been ${how}, and your answers are recorded` : `${done}: the note, and any answers that you selected`,
     async apply(record, {[OTHERS]: chosen, ...answers}) {
       let changed = Object.keys(answers).length > 0 ? await record.add(REVIEW, {note: note.id, ...answers, ...view.author}) : record;
-      for (const id of [chosen ?? []].flat().map(String))
-        changed = await (how === 'erased' ? changed.erase(id, reason, view.author) : changed.retract(id, reason, view.author));
+      const selected = others.filter(one => [chosen].flat().includes(keyOf(one)));
+      for (const event of view.events.filter(({id}) => selected.some(one => one.id === id))) {
+        /** @param {Answer[]} some */
+        const fieldsIn = some => some.filter(({id}) => id === event.id).flatMap(({field}) => field ?? []);
+        const kept = fieldsIn(others.filter(one => !selected.includes(one)));
+        changed = await (kept.length > 0 ? takeBackFacts(view, changed, event, {how, reason, chosen: fieldsIn(selected), kept})
+          : how === 'erased' ? changed.erase(event.id, reason, view.author) : changed.retract(event.id, reason, view.author));
+      }
       return changed;
     },
   };

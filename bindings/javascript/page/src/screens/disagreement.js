@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // A professional disagreement, from a dispute record.
 import {answerCard} from '../answer.js';
-import {CHILD_FIRST, firstForm, openStep, schemas} from '../disagreement/forms.js';
+import {CHILD_FIRST, actorField, firstForm, openStep, schemas} from '../disagreement/forms.js';
 import {challengeOf, isInStage, stagesOf} from '../disagreement/stages.js';
 import {upgrade} from '../disagreement/upgrade.js';
 import {button, element, paragraph} from '../elements.js';
@@ -97,6 +97,7 @@ export const disagreement = {
   isAboutChild: true,
   upgrade,
   schemas,
+  actorField,
   first: firstForm,
   open(view, act) {
     const step = view.evaluation.result.next_steps.find(one => one.act === act && act in BUTTONS);

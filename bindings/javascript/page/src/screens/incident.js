@@ -2,6 +2,7 @@
 import {answerCard} from '../answer.js';
 import {button, element, paragraph} from '../elements.js';
 import {agenciesOf, isReturn, openRequest, REQUEST} from '../incident/agencies.js';
+import {anotherChildButton} from '../incident/another-child.js';
 import {AWARE, factsSchema, firstForm, openFacts, questionsOf} from '../incident/facts.js';
 import {upgrade} from '../incident/upgrade.js';
 import {answersTo, isOpen, openItem} from '../records/checklist.js';
@@ -75,6 +76,7 @@ export const incident = {
   areaLabel: 'Which council’s area do you work in?',
   upgrade,
   schemas,
+  actorField: (_, {title}) => ({type: 'string', title, description: 'Give a post or an agency, such as head of service or police.'}),
   first: firstForm,
   open(view, act, item) {
     if (act === 'facts')
@@ -99,7 +101,7 @@ export const incident = {
       above: questionsAboutEntries(view),
       answer: element('div', {}, answer, questionsOf(view)),
       tasks: element('div', {}, ...isWaiting ? lists.reverse() : lists),
-      beside: [documentsOf({...view, documents: view.documents.filter(info => !info.to)}), nextSteps(view, FREQUENT)],
+      beside: [documentsOf({...view, documents: view.documents.filter(info => !info.to)}), nextSteps(view, FREQUENT), anotherChildButton(view)],
     };
   },
 };

@@ -84,7 +84,11 @@ export const report = tools => officeScreen(tools, ({refresh, add, latest}) => {
   const [top, checks, pages] = [element('div', {}), element('div', {}), element('div', {})];
   const restart = () => refresh(true);
   /** @param {string} label @param {(report: Report) => void} save @param {boolean} [isFirst] */
-  const saveButton = (label, save, isFirst) => button(label, () => latest().then(draft => draft && save(draft.report)).catch(tools.fail), isFirst);
+  const saveButton = (label, save, isFirst) => {
+    const made = button(label, () => latest().then(draft => draft && save(draft.report)).catch(tools.fail), isFirst);
+    made.dataset.waits = '';
+    return made;
+  };
   const fields = element('div', {});
   /** @param {'year' | 'period'} name */
   const makeDateField = name => makeField(name === 'year' ? YEAR : PERIOD, office.chosen, (_, value) => {
@@ -123,9 +127,9 @@ export const report = tools => officeScreen(tools, ({refresh, add, latest}) => {
       fill(fields, year.node, areaField(tools, () => refresh()));
     },
     ask() {
-      // An out-of-date draft must not be saved.
+      // These would act on an out-of-date draft. A button that saves waits for the new one.
       for (const part of [top, checks])
-        part.querySelectorAll('button').forEach(one => one.toggleAttribute('disabled', true));
+        part.querySelectorAll('button:not([data-waits])').forEach(one => one.toggleAttribute('disabled', true));
       return ask(tools);
     },
     markField(error) {

@@ -23,6 +23,9 @@ const TITLE = 'Use your own rules';
 const MAX_MB = 8;
 const COPY_DETAILS = 'copy-details';
 const NOT_USED = 'What you entered has not been used in your rules. Are you sure you want to delete it?';
+// The rows whose answers are true of one council only.
+const CONTACTS = ['by-day', 'at-night', 'designated-officer', 'checked'];
+const CLEARED = 'The phone numbers that you entered were for the other council, so they have been removed.';
 const COPY_QUESTIONS = /** @type {const} */ ([
   {id: 'policy', ask: 'Where can staff find your escalation policy? (optional)'},
   {id: 'keeper', ask: 'Which team is responsible for this copy? (optional)'},
@@ -54,6 +57,7 @@ export function rules(tools, answers) {
   const heading = element('h1', {class: 'govuk-heading-l', tabindex: -1}, TITLE);
   const page = element('div', {});
   let isClosed = false;
+  let hasClearedContacts = false;
 
   /** @param {string} title @param {...(Node | null)} parts */
   function show(title, ...parts) {
@@ -78,6 +82,7 @@ export function rules(tools, answers) {
 
   /** @param {Rules | null} next */
   async function use(next) {
+    hasClearedContacts = false;
     await useRules(tools, next);
     // Otherwise leaving this screen would bring back the earlier area.
     answers.area = tools.session.area;
@@ -91,8 +96,10 @@ export function rules(tools, answers) {
    */
   async function change(row, typed) {
     const before = rulesInUse();
+    const isMoved = 'area' in typed && typed.area !== before?.area;
+    const cleared = before && isMoved ? rowsOf(before).filter(({id}) => CONTACTS.includes(id)).flatMap(({questions}) => questions) : [];
     // If two answers conflict, the library rejects the later one.
-    const others = Object.entries(before?.answers ?? {}).filter(([key]) => !row.questions.some(question => question.key === key));
+    const others = Object.entries(before?.answers ?? {}).filter(([key]) => ![...row.questions, ...cleared].some(question => question.key === key));
     const isDraft = !before || before.isDraft;
     if (!isDraft && before?.pack)
       others.push(['amends', before.pack]);
@@ -100,6 +107,7 @@ export function rules(tools, answers) {
     if (next.area === null || rowsOf(next).some(one => one.id === row.id && problemOf(one)))
       return next;
     await use(next);
+    hasClearedContacts = cleared.some(({answer}) => answer !== null);
     discard(answers, [row.id]);
     markUnsaved(answers);
     return null;
@@ -216,7 +224,7 @@ export function rules(tools, answers) {
     if (!current)
       return;
     const isListed = tools.areas.some(({value}) => value === current.area);
-    show('Your rules', saving(current),
+    show('Your rules', hasClearedContacts ? element('p', {class: 'govuk-body sg-note', role: 'alert'}, CLEARED) : null, saving(current),
       isListed ? null : paragraph('These rules are not for one of the councils in this page. They apply only where a council’s rules build on them.', 'sg-note'),
       ...current.warnings.map(text => paragraph(text, 'sg-note')),
       ...rulesSummary(current, showForm),

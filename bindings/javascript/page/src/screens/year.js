@@ -140,7 +140,10 @@ export const year = tools => officeScreen(tools, ({refresh, showError}) => {
   const settings = filters(tools, () => refresh());
   const agenda = saveButton('Save the next agenda (Word)', () => ['agenda', {docx: true}]);
   const actions = element('div', {class: 'sg-buttons sg-screen'},
-    button('Draft the yearly report', () => tools.go('report'), true),
+    button('Draft the yearly report', () => {
+      office.chosen.period = '';
+      tools.go('report');
+    }, true),
     saveButton('Save overdue and upcoming work (CSV)', () => ['overdue-and-upcoming', {csv: 'late'}]), agenda,
     button('Print', tools.print));
   const more = details('See other tables, such as attendance and the fund', tables.node, table,

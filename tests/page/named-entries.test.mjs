@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// Whose entry it is: which child, which agency, and which entry an answer means. Today is Thursday 24 December 2026.
+import assert from 'node:assert/strict';
+import {after, before, test} from 'node:test';
+import {answered, chooseArea, press, start, type, wordText} from './browser.mjs';
+import {chooseEvent, savedRecord, sayNewConcern} from './concern.mjs';
+import {RECORDS, openRecords, recordOf} from './saved-records.mjs';
+import {task} from './task.mjs';
+
+let pages;
+before(async () => {
+  pages = await start();
+});
+after(() => pages.close());
+
+const HARM = {'child-seriously-harmed': 'yes', 'abuse-or-neglect-known-or-suspected': 'yes', 'in-area': 'yes'};
+
+async function send(page, button) {
+  await press(page, button);
+  await page.getByRole('button', {name: button, exact: true}).waitFor({state: 'detached'});
+  await answered(page);
+}
+
+task('another child gets their own part of the notification', () => pages, async ({open, check}) => {
+  const page = await openRecords(await open(), [recordOf('incident', 'SI-1', [['authority-aware', '2026-12-23'],
+    ['facts', '2026-12-23', {...HARM, child: 'A'}], ['incident-details', '2026-12-23', {child: 'A', sex: 'Female'}]])]);
+  await press(page, 'Add another child');
+  await type(page, '#q-child', 'a');
+  await page.check('[name=q-child-died][value=no]');
+  await page.check('[name=q-child-seriously-harmed][value=yes]');
+  await type(page, '#q-sex', 'Male');
+  await press(page, 'Add to the record');
+  assert.match(await page.innerText('#errors'), /Another child has this id/);
+  await check('another-child');
+  await type(page, '#q-child', 'B');
+  await send(page, 'Add to the record');
+  await check('another-child-added');
+  const name = await page.getByRole('button', {name: /^Save: .*notification/i}).innerText();
+  assert.match(await wordText(page, name), /Child A.*Female.*Child B.*Male/s);
+});
+
+task('an entry that the answer names has its id beside it', () => pages, async ({open, check}) => {
+  const page = await openRecords(await open(), [recordOf('dispute', 'D-1', [
+    ['raised', '2026-12-21', {by: 'school', parties: ['school', 'childrens-social-care']}], ['responded', '2026-12-22', {by: 'probation'}]])]);
+  assert.deepEqual(await page.locator('[data-entry]').allInnerTexts(), ['Entry e2']);
+  await check('named-entry');
+});
+
+test('a response offers the parties first, and not every agency', async () => {
+  const page = await openRecords(await pages.open(), [RECORDS[2]]);
+  await page.getByRole('button', {name: 'Record a response'}).first().click();
+  const values = await page.locator('#q-by option').evaluateAll(options => options.map(({value}) => value));
+  assert.deepEqual(values.slice(1, 3).sort(), ['childrens-social-care', 'school']);
+  assert.ok(values.length < 30, String(values));
+});
+
+test('a review asks about telling the family only while there is a warning', async () => {
+  for (const [events, count] of [[[], 0], [[['referral-details', '2026-12-14', {consent: 'not-safe'}]], 1]]) {
+    const page = await openRecords(await pages.open(), [recordOf('concern', 'C-1', [
+      ['facts', '2026-12-14', {'record-keeper': 'social-worker'}], ['referral-received', '2026-12-14'], ...events])]);
+    await chooseEvent(page, 'Child in need plan reviewed');
+    await page.locator('#q-at').waitFor();
+    assert.equal(await page.getByText('safe to tell the family').count(), count);
+  }
+});
+
+for (const how of ['Remove', 'Erase']) {
+  task(`${how}: a reason can be chosen, and each answer on the note’s form is taken back by itself`, () => pages, async ({open, check}) => {
+    const page = await open('#concern');
+    await page.getByLabel('What is your role?').selectOption('teacher');
+    await chooseArea(page, 'Leeds');
+    await type(page, '#q-known', 'She forgot her PE kit.');
+    await press(page, 'Show all questions and lists');
+    await page.check('#q-fact-likely-significant-harm-q-yes');
+    await type(page, '#q-fact-age', '9');
+    await sayNewConcern(page);
+    await press(page, 'Continue to the record');
+    await page.locator('#history').evaluate(history => history.closest('details')?.setAttribute('open', ''));
+    await page.locator('#history .sg-entries > li').filter({hasText: 'PE kit'}).getByRole('button').click();
+    if (how === 'Erase') {
+      await page.getByText('If this entry must not be kept').click();
+      await press(page, 'Erase');
+    }
+    assert.match(await page.innerText('#q-correction-reason-hint'), /do not name anyone/);
+    await press(page, 'Wrong pupil');
+    await check(`reason-${how}`);
+    await send(page, `${how} this entry`);
+    await page.getByLabel(/significant harm/).check();
+    await check(`answers-${how}`);
+    await send(page, 'Update the record');
+    const current = await page.locator('#history .sg-entries').textContent();
+    assert.doesNotMatch(current, /significant harm\? Yes/);
+    assert.match(current, /\? 9/);
+    assert.ok((await savedRecord(page)).events.some(event => event['correction-reason'] === 'Wrong pupil'));
+  });
+}
+
+test('a slow start is not called a failure', async () => {
+  const page = await pages.open('', {engine: false});
+  await page.addInitScript(() => {
+    window.safeguardEngine = {ask: () => new Promise(() => {}), askBuiltIn: () => new Promise(() => {})};
+  });
+  await page.reload();
+  await page.getByText('This page is still loading').waitFor();
+});
