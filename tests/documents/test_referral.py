@@ -77,7 +77,7 @@ class Referral(DocumentTest):
         self.assertRegex(found['Indicators and level of need'][0], '^2 November 2026: .*school')
         self.assertIn('model', fields(document)['Suggested level'])
         self.assertEqual(fields(document)['Age when last recorded'], '9')
-        self.assertEqual(len(rows(document.tables[-2])), 1 + 9)
+        self.assertEqual(len(rows(document.tables[-2])), 1 + 8)  # The first entry reports nothing.
 
     def test_each_empty_section_has_a_prompt(self):
         document = self.compose()
