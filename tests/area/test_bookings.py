@@ -36,9 +36,12 @@ def deadlines(result):
 
 def booked_events(record, **options):
     """Returns the start and the status of each booking in the calendar, by its UID."""
-    text = safeguard.Door().ask('diary', inputs=[json.loads(record.to_json())], at=NOW, today=NOW[:10], icalendar=True, **options)['icalendar']
-    events = [dict(re.findall(r'^([A-Z]+)[^:\n]*:(.*?)\r?$', part.split('BEGIN:VALARM')[0], re.M)) for part in text.split('BEGIN:VEVENT')[1:]]
-    return {event['UID']: (event['DTSTART'], event.get('STATUS') == 'CANCELLED') for event in events if 'booked' in event['SUMMARY'].lower()}
+    text = safeguard.Door().ask('diary', inputs=[json.loads(record.to_json())], at=NOW, today=NOW[:10], icalendar=True,
+                                **options)['icalendar']
+    events = [dict(re.findall(r'^([A-Z]+)[^:\n]*:(.*?)\r?$', part.split('BEGIN:VALARM')[0], re.M))
+              for part in text.split('BEGIN:VEVENT')[1:]]
+    return {event['UID']: (event['DTSTART'], event.get('STATUS') == 'CANCELLED')
+            for event in events if 'booked' in event['SUMMARY'].lower()}
 
 
 class BookingsTest(unittest.TestCase):
@@ -50,7 +53,8 @@ class BookingsTest(unittest.TestCase):
                     book(record, when)
                     for day in '2026-10-15', '2026-10-29', '2026-12-01':
                         self.assertEqual(deadlines(record.evaluate(day)), deadlines(plain.evaluate(day)))
-                    self.assertEqual(any('after the due date' in notice for notice in record.evaluate().summary.notices), is_late)
+                    self.assertEqual(any('after the due date' in notice
+                                         for notice in record.evaluate().summary.notices), is_late)
 
     def test_the_step_gives_the_time_and_later_asks_what_happened(self):
         record = before_conference()
@@ -65,7 +69,8 @@ class BookingsTest(unittest.TestCase):
         schema = next(step.schema for step in result.next_steps if step.act == 'step-booked')
         offered = [choice['enum'][0] for choice in schema['properties']['step']['oneOf']]
         self.assertIn(CONFERENCE, offered)
-        self.assertLessEqual({find(result, id_).act for id_ in offered}, {'initial-conference-held', 'child-seen', 'strategy-discussion'})
+        self.assertLessEqual({find(result, id_).act for id_ in offered},
+                             {'initial-conference-held', 'child-seen', 'strategy-discussion'})
         self.assertIn('for', schema['required'])
 
     def test_a_booking_needs_a_date_and_a_step(self):
@@ -133,7 +138,8 @@ class BookingsTest(unittest.TestCase):
             path.write_text(json.dumps({
                 'safeguard-pack': 1, 'id': 'own', 'overlays': 'leeds', 'in-force': {'from': '2026-01-01'},
                 'casework': {'events': {'family-meeting-held': {'name': 'Family meeting held'}},
-                             'steps': {'family-meeting': {'starts': ['early-help-began'], 'do': 'Hold the family meeting.',
+                             'steps': {'family-meeting': {'starts': ['early-help-began'],
+                                                          'do': 'Hold the family meeting.',
                                                           'act': 'family-meeting-held'}}},
                 'task-outcomes': {'concern': {'family-meeting': ['step-booked']}}}))
             record = safeguard.Area.open('leeds', packs=[str(path)], now=NOW).create('concern')

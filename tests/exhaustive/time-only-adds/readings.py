@@ -61,7 +61,7 @@ def do_own_work(history):
 def keep_record(keeper, age, start, entries, until):
     """Returns the history after each day's entries.
 
-    An entry is its number of days after `start`, its event and its fields. With `late=N`, it is typed N days afterwards.
+    An entry is its number of days after `start`, its event and its fields. With `late=N`, it is typed N days later.
     """
     typed = []
     for entry in f'0 facts record-keeper={keeper} age={age}; {entries}'.split('; '):

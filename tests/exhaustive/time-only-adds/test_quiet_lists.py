@@ -27,7 +27,8 @@ FIRST_MORNING = date(2026, 9, 7)
 SCHOOL = [
     ('in care for five years, with every review', 9, -1800, f'{CARE}; {CARE_REVIEWS}'),
     ('in care for three years, with every review', 11, -1100, f'{CARE}; {CARE_REVIEWS}'),
-    ('in care for two years, with reviews typed a week later', 12, -700, f'{CARE}; ' + CARE_REVIEWS.replace('held', 'held late=7')),
+    ('in care for two years, with reviews typed a week later', 12, -700,
+     f'{CARE}; ' + CARE_REVIEWS.replace('held', 'held late=7')),
     ('came into care this year', 8, 40, f'{CARE}; {CARE_REVIEWS}'),
     ('in care, and the school records no reviews', 10, -400, CARE),
     ('joined the school after four years in care', 9, -1500, f'{CARE} late=1495'),
@@ -35,30 +36,40 @@ SCHOOL = [
     ('in care, and moved placement', 12, -500, f'{CARE}; {CARE_REVIEWS}; 600 placement-made'),
     ('on a plan for two years, with every meeting', 7, -600, f'{CONFERENCE}; {CORE_GROUPS}; {REVIEWS}'),
     ('on a plan, with only the conferences', 9, -200, f'{CONFERENCE}; {REVIEWS}'),
-    ('on a plan, with meetings typed ten days later', 6, -90, f'{CONFERENCE}; ' + f'{CORE_GROUPS}; {REVIEWS}'.replace('held', 'held late=10')),
-    ('on a plan that ends', 10, 10, f'{CONFERENCE}; 29 core-group-held; 104 review-conference-held; 270 review-conference-held; '
-                                    '270 child-protection-plan-ended; 271 case-closed'),
-    ('joined the school on a plan', 8, -300, '0 child-protection-plan-began late=310; ' + every(440, 175, 900, 'review-conference-held')),
-    ('a review conference in August, heard of in September', 11, -140, f'{CONFERENCE}; 29 core-group-held; 104 review-conference-held late=37; '
-                                                                       + every(279, 175, 900, 'review-conference-held')),
-    ('an enquiry with no conference', 9, 60, f'{HARM}; 12 section-47-enquiry-completed conference=no; 55 assessment-completed; 56 case-closed'),
-    ('an enquiry whose outcome came two months later', 12, 100, f'{HARM}; 12 section-47-enquiry-completed conference=no late=55; 70 case-closed'),
+    ('on a plan, with meetings typed ten days later', 6, -90,
+     f'{CONFERENCE}; ' + f'{CORE_GROUPS}; {REVIEWS}'.replace('held', 'held late=10')),
+    ('on a plan that ends', 10, 10,
+     f'{CONFERENCE}; 29 core-group-held; 104 review-conference-held; 270 review-conference-held; '
+     '270 child-protection-plan-ended; 271 case-closed'),
+    ('joined the school on a plan', 8, -300,
+     '0 child-protection-plan-began late=310; ' + every(440, 175, 900, 'review-conference-held')),
+    ('a review conference in August, heard of in September', 11, -140,
+     f'{CONFERENCE}; 29 core-group-held; 104 review-conference-held late=37; '
+     + every(279, 175, 900, 'review-conference-held')),
+    ('an enquiry with no conference', 9, 60,
+     f'{HARM}; 12 section-47-enquiry-completed conference=no; 55 assessment-completed; 56 case-closed'),
+    ('an enquiry whose outcome came two months later', 12, 100,
+     f'{HARM}; 12 section-47-enquiry-completed conference=no late=55; 70 case-closed'),
     ('assessed and closed', 5, 20, f'{REFER}; 3 assessment-started; 58 assessment-completed; 59 case-closed'),
     ('assessed, but never told the outcome', 14, 120, f'{REFER}; 3 assessment-started'),
     ('a child in need for two years', 8, -700, f'{REFER}; 50 assessment-completed; 50 child-in-need-plan-began; '
                                                + every(130, 85, 1100, 'child-in-need-review-held')),
     ('a child in need, with no reviews recorded', 6, -250, f'{REFER}; 50 child-in-need-plan-began'),
     ('went missing once', 14, 30, f'{MISSING}; 40 case-closed'),
-    ('went missing from care', 15, -200, f'{CARE}; {CARE_REVIEWS}; 300 went-missing; 300 referral-sent; 301 child-found-or-returned; 301 referral-decided'),
+    ('went missing from care', 15, -200,
+     f'{CARE}; {CARE_REVIEWS}; 300 went-missing; 300 referral-sent; 301 child-found-or-returned; 301 referral-decided'),
     ('privately fostered', 13, -100, '0 private-fostering-notified'),
     ('early help', 7, -30, '0 early-help-began; ' + every(40, 42, 500, 'early-help-reviewed')),
-    ('a referral that was refused', 10, 150, '0 facts significant-welfare-concern=yes; 0 referral-sent; 1 no-further-action; 3 early-help-began; '
-                                             + every(43, 42, 300, 'early-help-reviewed'))]
+    ('a referral that was refused', 10, 150,
+     '0 facts significant-welfare-concern=yes; 0 referral-sent; 1 no-further-action; 3 early-help-began; '
+     + every(43, 42, 300, 'early-help-reviewed'))]
 NURSE = [
-    *((f'in care for {years} years, with each health assessment', 3 + years, -365 * years, f'{CARE}; {HEALTH}') for years in (1, 2, 4, 6)),
+    *((f'in care for {years} years, with each health assessment', 3 + years, -365 * years, f'{CARE}; {HEALTH}')
+      for years in (1, 2, 4, 6)),
     ('in care, with reviews too', 8, -800, f'{CARE}; {CARE_REVIEWS}; {HEALTH}'),
     ('came into care this year', 2, 70, f'{CARE}; {HEALTH}'),
-    ('in care, with assessments typed ten days later', 1, 15, f'{CARE}; ' + HEALTH.replace('completed', 'completed late=10')),
+    ('in care, with assessments typed ten days later', 1, 15,
+     f'{CARE}; ' + HEALTH.replace('completed', 'completed late=10')),
     ('placed here by another council, which kept the first assessment', 12, -500,
      f'{CARE} late=520; ' + every(560, 350, 1000, 'review-health-assessment-completed')),
     ('in care, and another team assesses health', 14, -200, CARE),
@@ -67,7 +78,8 @@ NURSE = [
     ('left a plan after the first conference, having no health need', 11, -20, f'{CONFERENCE}; 30 case-closed'),
     ('attended one strategy discussion, and heard no more', 6, 200, HARM),
     ('referred, and told the outcome', 2, 90, f'{REFER}; 55 assessment-completed; 56 case-closed'),
-    ('a child in need', 5, -300, f'{REFER}; 50 child-in-need-plan-began; ' + every(130, 85, 800, 'child-in-need-review-held'))]
+    ('a child in need', 5, -300,
+     f'{REFER}; 50 child-in-need-plan-began; ' + every(130, 85, 800, 'child-in-need-review-held'))]
 MORNINGS = [FIRST_MORNING + timedelta(14 * n) for n in range(26)]
 
 
@@ -94,7 +106,8 @@ class QuietListsTest(unittest.TestCase):
                       f'of which {len(chases)} are chases and {n_pressing} are pressing')
                 self.assertLess(len(chases), 2 * len(MORNINGS))
                 self.assertLess(len(rows), len(children) * len(MORNINGS) / 3)
-                self.assertLessEqual(n_pressing, 1)  # A school can miss the news of one conference in its summer holiday.
+                # A school can miss the news of one conference in its summer holiday.
+                self.assertLessEqual(n_pressing, 1)
 
 
 if __name__ == '__main__':

@@ -19,7 +19,8 @@ from user import walk
 SEED = os.environ.get('SEED', '1')
 AREAS = ('leeds', 'stockport', 'salford', 'cheshire-west-and-chester', 'kent', 'rutland')
 KEEPERS = ('social-worker', 'safeguarding-lead', 'teacher', 'nurse', 'police-officer', 'professional', 'parent', None)
-ALL_CLEAR = re.compile(r'nothing (more |else )?(is|was|needs) (due|open|overdue|attention)|no (actions?|tasks?) (is|are) (due|overdue)', re.I)
+ALL_CLEAR = re.compile(r'nothing (more |else )?(is|was|needs) (due|open|overdue|attention)'
+                       r'|no (actions?|tasks?) (is|are) (due|overdue)', re.I)
 COUNTS_THE_REST = re.compile(r'\d+ (other|open) items? (is|are|has|have) (overdue|no due date)')
 
 REFERRED = ['referral-sent', 'referral-decided']
@@ -29,7 +30,8 @@ PATHS = [['referral-sent'], REFERRED, [*REFERRED, 'assessment-started'], ENQUIRY
          [*PLAN, 'core-group-held', 'review-conference-held'], ['became-looked-after'],
          ['became-looked-after', 'looked-after-child-visited', 'looked-after-review-held'],
          ['went-missing', *REFERRED, 'child-found-or-returned'], ['private-fostering-notified'],
-         ['taken-into-police-protection', 'referral-sent'], [*REFERRED, 'assessment-completed', 'child-in-need-plan-began']]
+         ['taken-into-police-protection', 'referral-sent'],
+         [*REFERRED, 'assessment-completed', 'child-in-need-plan-began']]
 
 
 def step_of(id_):
@@ -41,7 +43,8 @@ def list_kept_cases():
     for keeper in KEEPERS:
         for path in PATHS:
             history = History(Setting(rng.choice(AREAS)), 'concern', date(2026, 9, 1) + timedelta(rng.randrange(90)))
-            history = history.add('facts', {'age': rng.choice((3, 9, 14)), **({'record-keeper': keeper} if keeper else {})})
+            history = history.add('facts',
+                                  {'age': rng.choice((3, 9, 14)), **({'record-keeper': keeper} if keeper else {})})
             for entry in path:
                 act, fields = (entry, {}) if isinstance(entry, str) else entry
                 act = 'referral-received' if (act, keeper) == ('referral-sent', 'social-worker') else act
@@ -58,14 +61,16 @@ def list_walked(kind):
 
 
 def list_dated(reading):
-    return [item for item in reading.items.values() if item.due and item.state in (*OPEN, 'later') and day_of(item.due) >= reading.today]
+    return [item for item in reading.items.values() if item.due and item.state in (*OPEN, 'later')
+            and day_of(item.due) >= reading.today]
 
 
 def has_ended_by_itself(now, after):
     """A power or an age limit has expired, or a forecast waits for an earlier step that is still open."""
     if now.state not in (*OPEN, 'later'):
         return now.ended_by is None and now.ended_because is not None
-    return now.state == 'later' and not after.is_awaited(now) and now.suggested and any(one.state in OPEN for one in after.items.values())
+    return (now.state == 'later' and not after.is_awaited(now) and now.suggested
+            and any(one.state in OPEN for one in after.items.values()))
 
 
 def is_in_summary(item, after):
@@ -75,9 +80,11 @@ def is_in_summary(item, after):
     if now is None:
         return False
     is_counted = bool(re.search(r'\d+ (more|other)', after.text)) and (
-        after.is_awaited(now) and 'No news' in after.text or item.id in {step.checklist_id for step in after.summary.steps}
+        after.is_awaited(now) and 'No news' in after.text
+        or item.id in {step.checklist_id for step in after.summary.steps}
         or any(one.state in OPEN and one.id.endswith(item.id) for one in after.items.values()))
-    shares_line = any(step_of(id_) == step_of(item.id) or (id_ in after.items and after.items[id_].act == now.act != 'step-done')
+    shares_line = any(step_of(id_) == step_of(item.id)
+                      or (id_ in after.items and after.items[id_].act == now.act != 'step-done')
                       for id_ in after.shown)
     return after.summary.danger or is_counted or shares_line
 
@@ -99,7 +106,8 @@ def has_unsettled_decision(reading):
     events = reading.history.events
     return (reading.history.kind == 'meeting' and any(event['type'] in ('decision', 'vote') for event in events)
             and not any(event.get('body') == 'child-protection-conference' for event in events)
-            and any(item.state in OPEN and re.match('quorum|confirm|refer', item.id) for item in reading.items.values()))
+            and any(item.state in OPEN and re.match('quorum|confirm|refer', item.id)
+                    for item in reading.items.values()))
 
 
 class TimeOnlyAddsTest(unittest.TestCase):
@@ -123,7 +131,8 @@ class TimeOnlyAddsTest(unittest.TestCase):
             said['list'] = reading.rows.headline
             if reading.history.kind != 'concern':
                 said['year'] = reading.year.answer['summary']['headline']
-        elif not any(reading.is_awaited(item) and item.due and not item.suggested and day_of(item.due) < reading.today for item in items):
+        elif not any(reading.is_awaited(item) and item.due and not item.suggested and day_of(item.due) < reading.today
+                     for item in items):
             return
         for view, text in said.items():
             self.n_checked += 1
