@@ -13,7 +13,8 @@ COMMAND = pathlib.Path(os.environ['SAFEGUARD'])
 FILES = ROOT / 'examples' / 'files'
 PAGES = ['README.md', *(str(path.relative_to(ROOT)) for path in sorted((ROOT / 'doc').rglob('*.md')))]
 # Followed step by step, in tests of their own.
-for followed in ('writing-a-pack', 'c', 'dotnet', 'handles', 'http', 'javascript', 'java', 'sql'):
+for followed in ('writing-a-pack', 'c', 'dotnet', 'handles', 'http', 'javascript', 'java', 'sql',
+                 'reference/older-calls'):
     PAGES.remove(f'doc/{followed}.md')
 
 BLOCK = re.compile(r'^```(\w*)\n(.*?)^```$', re.M | re.S)
