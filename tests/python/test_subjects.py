@@ -136,17 +136,20 @@ class FolderTest(unittest.TestCase):
                          [task['checklist_id'] for team in due.teams for child in team['children']
                           for task in child['tasks']])
 
-    def test_a_cancelled_sync_leaves_a_fed_folder_as_it_was(self):
-        def read_files():
-            return {path: path.read_bytes() for path in self.folder.rglob('*') if path.is_file()}
+    def test_a_cancelled_sync_changes_no_record_and_leaves_lists_out_of_date(self):
+        def read_records():
+            return {path: path.read_bytes() for path in self.folder.iterdir() if path.is_file()}
 
         AREA.sync_folder(self.rows, self.folder, live_from='2026-08-01')
-        before, stop = read_files(), Gio.Cancellable()
-        self.rows.write_text(self.rows.read_text() + 'c-1,d1,referral-decided,2026-08-04,North\n')
+        before, stop = read_records(), Gio.Cancellable()
+        self.assertEqual((len(before), AREA.list_due(self.folder).incomplete), (12, False))
+        self.rows.write_text(self.rows.read_text() + 'c-1,d1,went-missing,2026-11-08,North\n')
         stop.cancel()
         with self.assertRaises(GLib.Error):
             AREA.sync_folder(self.rows, self.folder, None, stop)
-        self.assertEqual(read_files(), before)
+        self.assertEqual((read_records(), AREA.list_due(self.folder).incomplete), (before, True))
+        AREA.sync_folder(self.rows, self.folder)
+        self.assertFalse(AREA.list_due(self.folder).incomplete)
 
     def test_a_request_that_is_cancelled_while_it_writes_gives_its_report(self):
         def cancel_when_writing(done, total):
