@@ -18,6 +18,13 @@ void test_correction () throws Error {
     assert (clock.due_text == "2026-12-23" && clock.state == Safeguard.ClockState.RUNNING && !clock.overdue);
 }
 
+void test_handle () throws Error {
+    var area = new Safeguard.Area.open ("leeds");
+    Safeguard.Area own = new Safeguard.Reviews (area).area;
+
+    assert (own == area);
+}
+
 void test_error () throws Error {
     try {
         new Safeguard.Area.open ("leds");
@@ -30,6 +37,7 @@ void test_error () throws Error {
 int main () {
     try {
         test_correction ();
+        test_handle ();
         test_error ();
     } catch (Error error) {
         printerr ("%s\n", error.message);
