@@ -81,48 +81,47 @@ interface Events extends
     'abuse-suspected' | 'acknowledged' | 'action-plan-agreed' | 'action-plan-required' | 'action-plan-submitted' |
     'actions-completed' | 'adviser-commissioned' | 'agreement-proposed' | 'agreement-signed' |
     'allegation-against-staff' | 'allegation-known' | 'analysis-form-sent' | 'analysis-started' | 'assessment-started' |
-    'at-risk' | 'at-risk-ended' | 'authority-aware' | 'became-care-leaver' | 'brief-produced' | 'briefing-requested' |
-    'child-death-form-sent' | 'child-death-known' | 'child-found-or-returned' | 'child-not-located' |
-    'child-seriously-harmed' | 'child-sexual-exploitation' | 'child-told' | 'closed' | 'conference-held-elsewhere' |
-    'conference-not-required' | 'contact-received' | 'core-group-held' | 'criminal-exploitation' | 'criteria-met' |
-    'criteria-not-met' | 'database-informed' | 'dbs-referral-made' | 'decision-challenged' |
-    'designated-officer-informed' | 'domestic-abuse' | 'draft-circulated' | 'early-help-declined' | 'early-help-offered'
-    | 'emergency-protection-order-ended' | 'enforcement-considered' | 'exemptions-considered' | 'exploitation' |
-    'exploitation-suspected' | 'facts-gathered' | 'failing-found' | 'family-engaged' | 'family-supported' | 'fgm-found'
-    | 'fgm-reported' | 'first-day-absent' | 'forced-marriage' | 'goes-missing' | 'gp-informed' | 'group-commissioned' |
-    'handover-started' | 'harm-of-long-ago' | 'harmful-practice' | 'harms-others' | 'high-risk-domestic-abuse' |
-    'high-risk-identified' | 'home-education-known' | 'honour-based-abuse' | 'hurt-in-domestic-abuse' |
-    'immediate-danger' | 'immediate-danger-ended' | 'immediate-risk' | 'immediate-risk-ended' | 'improvement-confirmed'
-    | 'incident-attended' | 'information-needed' | 'information-provided' | 'initial-health-assessment-completed' |
-    'joint-response-begun' | 'joint-response-not-needed' | 'lasting-placement-a-year-old' |
-    'learning-review-commissioned' | 'learning-review-completed' | 'learning-review-decided' |
-    'local-review-commissioned' | 'local-review-decided' | 'local-review-published' | 'local-review-signed-off' |
-    'marac-referral-made' | 'missing-from-education' | 'modern-slavery' | 'national-review-decided' |
-    'national-review-suggested' | 'neglect' | 'no-child-protection-plan' | 'no-review-decided' | 'non-accidental-injury'
-    | 'non-mobile-baby-with-bruise' | 'notification-sent' | 'online-grooming-or-images' | 'other-area-told' | 'overdose'
-    | 'partners-against-notifying' | 'partners-aware' | 'partners-for-notifying' | 'partners-informed' |
-    'partners-split' | 'paused' | 'peer-review-commissioned' | 'person-posing-a-risk' | 'person-removed' |
-    'police-protection-ended' | 'policy-approved' | 'policy-published' | 'pre-birth-assessment-completed' |
-    'prevent-referral-made' | 'private-fostering-a-year-old' | 'private-fostering-begins' | 'private-fostering-ended' |
-    'private-fostering-known' | 'private-fostering-notified' | 'progress-monitored' | 'publication-withheld' |
-    'radicalisation' | 'radicalisation-suspected' | 'rapid-review-convened' | 'rapid-review-sent' |
-    'rapid-review-signed-off' | 're-audited' | 'records-archived' | 'referral-chased' | 'referral-decided' |
-    'referral-sent' | 'referred-to-inspectorate' | 'referred-to-lead-partners' | 'regulator-considered' |
-    'report-sent-before-publication' | 'report-shared-with-family' | 'request-received' | 'request-refused' |
-    'request-sent' | 'response-agreed' | 'response-shared' | 'resumed' | 'return-home-interview-declined' |
-    'return-home-interview-held' | 'returned-to-school' | 'returns-complete' | 'review-closed' |
-    'review-health-assessment-completed' | 'review-meeting-held' | 'review-undertaken' | 'review-written' |
-    'reviews-ended' | 'risk-to-unborn-child-known' | 'safety-considered' | 'safety-plan-checked' | 'school-age-ended' |
-    'scrutiny-commissioned' | 'secretary-of-state-and-ofsted-notified' |
-    'secretary-of-state-and-ofsted-notified-of-care-leaver' | 'seen-at-hospital' | 'seen-by-childrens-doctor' |
-    'self-harm' | 'senior-manager-informed' | 'sexual-abuse' | 'sexual-activity' | 'short-breaks-began' |
-    'short-breaks-ended' | 'sibling-harmed' | 'significant-harm-suspected' | 'signs-of-harm' | 'social-care-informed' |
-    'substance-misuse-in-the-family' | 'suicidal' | 'suspect-released' | 'taken-into-police-protection' |
-    'taken-over-elsewhere' | 'temporary-approval-extended' | 'topic-agreed' | 'training-cancelled' |
-    'training-plan-agreed' | 'training-planned' | 'transferred-in' | 'transferred-out' | 'transition-needed' |
-    'unexplained-injury' | 'views-sought' | 'visit-attempted' | 'visit-planned' | 'welfare-considered' | 'went-missing'
-    | 'work-reported' | 'work-signed-off' | 'young-carer-assessed' | 'young-carer-known', Record<'by' | 'reason',
-    'text'>>,
+    'at-risk' | 'at-risk-ended' | 'authority-aware' | 'brief-produced' | 'briefing-requested' | 'child-death-form-sent'
+    | 'child-death-known' | 'child-found-or-returned' | 'child-not-located' | 'child-seriously-harmed' |
+    'child-sexual-exploitation' | 'child-told' | 'closed' | 'conference-held-elsewhere' | 'conference-not-required' |
+    'contact-received' | 'core-group-held' | 'criminal-exploitation' | 'criteria-met' | 'criteria-not-met' |
+    'database-informed' | 'dbs-referral-made' | 'decision-challenged' | 'designated-officer-informed' | 'domestic-abuse'
+    | 'draft-circulated' | 'early-help-declined' | 'early-help-offered' | 'emergency-protection-order-ended' |
+    'enforcement-considered' | 'exemptions-considered' | 'exploitation' | 'exploitation-suspected' | 'facts-gathered' |
+    'failing-found' | 'family-engaged' | 'family-supported' | 'fgm-found' | 'fgm-reported' | 'first-day-absent' |
+    'forced-marriage' | 'goes-missing' | 'gp-informed' | 'group-commissioned' | 'handover-started' | 'harm-of-long-ago'
+    | 'harmful-practice' | 'harms-others' | 'high-risk-domestic-abuse' | 'high-risk-identified' | 'home-education-known'
+    | 'honour-based-abuse' | 'hurt-in-domestic-abuse' | 'immediate-danger' | 'immediate-danger-ended' | 'immediate-risk'
+    | 'immediate-risk-ended' | 'improvement-confirmed' | 'incident-attended' | 'information-needed' |
+    'information-provided' | 'initial-health-assessment-completed' | 'joint-response-begun' |
+    'joint-response-not-needed' | 'lasting-placement-a-year-old' | 'learning-review-commissioned' |
+    'learning-review-completed' | 'learning-review-decided' | 'left-without-worker' | 'local-review-commissioned' |
+    'local-review-decided' | 'local-review-published' | 'local-review-signed-off' | 'marac-referral-made' |
+    'missing-from-education' | 'modern-slavery' | 'national-review-decided' | 'national-review-suggested' | 'neglect' |
+    'no-child-protection-plan' | 'no-review-decided' | 'non-accidental-injury' | 'non-mobile-baby-with-bruise' |
+    'notification-sent' | 'online-grooming-or-images' | 'other-area-told' | 'overdose' | 'partners-against-notifying' |
+    'partners-aware' | 'partners-for-notifying' | 'partners-informed' | 'partners-split' | 'pathway-plan-reviewed' |
+    'paused' | 'peer-review-commissioned' | 'person-posing-a-risk' | 'person-removed' | 'police-protection-ended' |
+    'policy-approved' | 'policy-published' | 'pre-birth-assessment-completed' | 'prevent-referral-made' |
+    'private-fostering-a-year-old' | 'private-fostering-begins' | 'private-fostering-ended' | 'private-fostering-known'
+    | 'private-fostering-notified' | 'progress-monitored' | 'publication-withheld' | 'radicalisation' |
+    'radicalisation-suspected' | 'rapid-review-convened' | 'rapid-review-sent' | 'rapid-review-signed-off' |
+    're-audited' | 'records-archived' | 'referral-chased' | 'referral-decided' | 'referral-sent' |
+    'referred-to-inspectorate' | 'referred-to-lead-partners' | 'regulator-considered' | 'report-sent-before-publication'
+    | 'report-shared-with-family' | 'request-received' | 'request-refused' | 'request-sent' | 'response-agreed' |
+    'response-shared' | 'resumed' | 'return-home-interview-declined' | 'return-home-interview-held' |
+    'returned-to-school' | 'returns-complete' | 'review-closed' | 'review-health-assessment-completed' |
+    'review-meeting-held' | 'review-undertaken' | 'review-written' | 'reviews-ended' | 'risk-to-unborn-child-known' |
+    'safety-considered' | 'safety-plan-checked' | 'school-age-ended' | 'scrutiny-commissioned' |
+    'secretary-of-state-and-ofsted-notified' | 'secretary-of-state-and-ofsted-notified-of-care-leaver' |
+    'seen-at-hospital' | 'seen-by-childrens-doctor' | 'self-harm' | 'senior-manager-informed' | 'sexual-abuse' |
+    'sexual-activity' | 'short-breaks-began' | 'short-breaks-ended' | 'sibling-harmed' | 'significant-harm-suspected' |
+    'signs-of-harm' | 'social-care-informed' | 'substance-misuse-in-the-family' | 'suicidal' | 'suspect-released' |
+    'taken-into-police-protection' | 'taken-over-elsewhere' | 'temporary-approval-extended' | 'topic-agreed' |
+    'training-cancelled' | 'training-plan-agreed' | 'training-planned' | 'transferred-in' | 'transferred-out' |
+    'transition-needed' | 'unexplained-injury' | 'views-sought' | 'visit-attempted' | 'visit-planned' |
+    'welfare-considered' | 'went-missing' | 'work-reported' | 'work-signed-off' | 'young-carer-assessed' |
+    'young-carer-known', Record<'by' | 'reason', 'text'>>,
   Record<'action-agreed', Record<'action' | 'by' | 'for-recommendation' | 'item' | 'owner' | 'priority' | 'reason' |
     'what', 'text'> & Record<'due', 'date'>>,
   Record<'action-changed', Record<'action' | 'by' | 'owner' | 'priority' | 'reason', 'text'> & Record<'due', 'date'>>,
@@ -151,6 +150,8 @@ interface Events extends
     'observer' | 'adviser' | 'a-member' | 'a-substitute' | 'an-adviser' | 'an-observer']> & Record<'authority' |
     'nominated', ['yes' | 'no' | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'audit-conducted', Record<'by' | 'reason', 'text'> & Record<'cases' | 'good' | 'requested', 'integer'>>,
+  Record<'became-care-leaver', Record<'by' | 'reason', 'text'> & Record<'full-duties' | 'refuses-contact', ['yes' | 'no'
+    | '0' | '1' | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'became-looked-after' | 'first-day-in-care' | 'placement-described' | 'placement-made', Record<'by' |
     'placement-type' | 'reason', 'text'>>,
   Record<'board-agreed', Record<'board' | 'by' | 'reason', 'text'>>,
@@ -162,6 +163,8 @@ interface Events extends
   Record<'budgeted', Record<'currency' | 'digest' | 'generated' | 'outcome' | 'pounds' | 'source', 'any'> &
     Record<'forecast-pence' | 'pence', 'integer'> & Record<'heading' | 'year', 'text'>>,
   Record<'cancelled', Record<'reason', 'text'>>,
+  Record<'care-leaver-contacted', Record<'by' | 'reason', 'text'> & Record<'refuses-contact', ['yes' | 'no' | '0' | '1'
+    | 'false' | 'n' | 'off' | 'on' | 'true' | 'y']>>,
   Record<'care-order-made', Record<'by' | 'reason', 'text'> & Record<'final', ['yes' | 'no' | '0' | '1' | 'false' | 'n'
     | 'off' | 'on' | 'true' | 'y']>>,
   Record<'carried-forward', Record<'clause' | 'year', 'text'> & Record<'currency' | 'digest' | 'generated' | 'outcome' |

@@ -34,38 +34,39 @@ EVENTS: list[tuple[str, dict[str, str]]] = [
      'action-plan-required action-plan-submitted actions-completed adviser-commissioned '
      'agreement-proposed agreement-signed allegation-against-staff allegation-known '
      'analysis-form-sent analysis-started assessment-started at-risk at-risk-ended '
-     'authority-aware became-care-leaver brief-produced briefing-requested '
-     'child-death-form-sent child-death-known child-found-or-returned child-not-located '
-     'child-seriously-harmed child-sexual-exploitation child-told closed '
-     'conference-held-elsewhere conference-not-required contact-received core-group-held '
-     'criminal-exploitation criteria-met criteria-not-met database-informed '
-     'dbs-referral-made decision-challenged designated-officer-informed domestic-abuse '
-     'draft-circulated early-help-declined early-help-offered '
-     'emergency-protection-order-ended enforcement-considered exemptions-considered '
-     'exploitation exploitation-suspected facts-gathered failing-found family-engaged '
-     'family-supported fgm-found fgm-reported first-day-absent forced-marriage goes-missing '
-     'gp-informed group-commissioned handover-started harm-of-long-ago harmful-practice '
-     'harms-others high-risk-domestic-abuse high-risk-identified home-education-known '
-     'honour-based-abuse hurt-in-domestic-abuse immediate-danger immediate-danger-ended '
-     'immediate-risk immediate-risk-ended improvement-confirmed incident-attended '
-     'information-needed information-provided initial-health-assessment-completed '
-     'joint-response-begun joint-response-not-needed lasting-placement-a-year-old '
-     'learning-review-commissioned learning-review-completed learning-review-decided '
-     'local-review-commissioned local-review-decided local-review-published '
-     'local-review-signed-off marac-referral-made missing-from-education modern-slavery '
-     'national-review-decided national-review-suggested neglect no-child-protection-plan '
-     'no-review-decided non-accidental-injury non-mobile-baby-with-bruise notification-sent '
+     'authority-aware brief-produced briefing-requested child-death-form-sent '
+     'child-death-known child-found-or-returned child-not-located child-seriously-harmed '
+     'child-sexual-exploitation child-told closed conference-held-elsewhere '
+     'conference-not-required contact-received core-group-held criminal-exploitation '
+     'criteria-met criteria-not-met database-informed dbs-referral-made decision-challenged '
+     'designated-officer-informed domestic-abuse draft-circulated early-help-declined '
+     'early-help-offered emergency-protection-order-ended enforcement-considered '
+     'exemptions-considered exploitation exploitation-suspected facts-gathered '
+     'failing-found family-engaged family-supported fgm-found fgm-reported first-day-absent '
+     'forced-marriage goes-missing gp-informed group-commissioned handover-started '
+     'harm-of-long-ago harmful-practice harms-others high-risk-domestic-abuse '
+     'high-risk-identified home-education-known honour-based-abuse hurt-in-domestic-abuse '
+     'immediate-danger immediate-danger-ended immediate-risk immediate-risk-ended '
+     'improvement-confirmed incident-attended information-needed information-provided '
+     'initial-health-assessment-completed joint-response-begun joint-response-not-needed '
+     'lasting-placement-a-year-old learning-review-commissioned learning-review-completed '
+     'learning-review-decided left-without-worker local-review-commissioned '
+     'local-review-decided local-review-published local-review-signed-off '
+     'marac-referral-made missing-from-education modern-slavery national-review-decided '
+     'national-review-suggested neglect no-child-protection-plan no-review-decided '
+     'non-accidental-injury non-mobile-baby-with-bruise notification-sent '
      'online-grooming-or-images other-area-told overdose partners-against-notifying '
-     'partners-aware partners-for-notifying partners-informed partners-split paused '
-     'peer-review-commissioned person-posing-a-risk person-removed police-protection-ended '
-     'policy-approved policy-published pre-birth-assessment-completed prevent-referral-made '
-     'private-fostering-a-year-old private-fostering-begins private-fostering-ended '
-     'private-fostering-known private-fostering-notified progress-monitored '
-     'publication-withheld radicalisation radicalisation-suspected rapid-review-convened '
-     'rapid-review-sent rapid-review-signed-off re-audited records-archived referral-chased '
-     'referral-decided referral-sent referred-to-inspectorate referred-to-lead-partners '
-     'regulator-considered report-sent-before-publication report-shared-with-family '
-     'request-received request-refused request-sent response-agreed response-shared resumed '
+     'partners-aware partners-for-notifying partners-informed partners-split '
+     'pathway-plan-reviewed paused peer-review-commissioned person-posing-a-risk '
+     'person-removed police-protection-ended policy-approved policy-published '
+     'pre-birth-assessment-completed prevent-referral-made private-fostering-a-year-old '
+     'private-fostering-begins private-fostering-ended private-fostering-known '
+     'private-fostering-notified progress-monitored publication-withheld radicalisation '
+     'radicalisation-suspected rapid-review-convened rapid-review-sent '
+     'rapid-review-signed-off re-audited records-archived referral-chased referral-decided '
+     'referral-sent referred-to-inspectorate referred-to-lead-partners regulator-considered '
+     'report-sent-before-publication report-shared-with-family request-received '
+     'request-refused request-sent response-agreed response-shared resumed '
      'return-home-interview-declined return-home-interview-held returned-to-school '
      'returns-complete review-closed review-health-assessment-completed review-meeting-held '
      'review-undertaken review-written reviews-ended risk-to-unborn-child-known '
@@ -112,6 +113,7 @@ EVENTS: list[tuple[str, dict[str, str]]] = [
       'member|substitute|observer|adviser': 'as',
       'yes|no': 'authority nominated'}),
     ('audit-conducted', {'text': 'by reason', 'integer': 'cases good requested'}),
+    ('became-care-leaver', {'text': 'by reason', 'yes|no': 'full-duties refuses-contact'}),
     ('became-looked-after first-day-in-care placement-described placement-made', {'text': 'by placement-type reason'}),
     ('board-agreed', {'text': 'board by reason'}),
     ('briefing-shared', {'text': 'audience by reason'}),
@@ -127,6 +129,7 @@ EVENTS: list[tuple[str, dict[str, str]]] = [
       'integer': 'forecast-pence pence',
       'text': 'heading year'}),
     ('cancelled', {'text': 'reason'}),
+    ('care-leaver-contacted', {'text': 'by reason', 'yes|no': 'refuses-contact'}),
     ('care-order-made', {'text': 'by reason', 'yes|no': 'final'}),
     ('carried-forward',
      {'text': 'clause year',
