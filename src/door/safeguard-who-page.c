@@ -158,6 +158,7 @@ add_article (GString *page,
 
   g_string_append (page, "<article>\n");
   safeguard_markup_add_element (page, "h1", name);
+  add_sentence (page, "", text_of (who, "answer"));
   add_sentence (page, "", asked);
   if (says != NULL && length_of (who, "seats") == 0)
     {

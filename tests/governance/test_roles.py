@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Which groups have the partners' powers, who chairs a group, and whose attendance is counted."""
+import html
 import pathlib
 import tempfile
 import unittest
@@ -26,22 +27,25 @@ def may(area, body, act, matter, on=TODAY):
 
 
 class Powers(unittest.TestCase):
-    def test_any_other_group_has_only_the_powers_that_name_it(self):
+    def test_every_group_against_every_power(self):
+        """The lead partners act for the partners, and so does Salford's executive. Any other group needs to be named."""
         n_checked = 0
         for area, on in SETTINGS:
             rights = [one for one in ask('policy-show', area, on, section='decisions')['decisions']
                       if one['matter'] and not one['forbidden']]
-            groups = ask('policy-show', area, on, section='governance')['bodies']
-            joint = {(one['act'], one['matter']) for one in rights if 'safeguarding-partners' in one['who']}
-            for group in groups:
-                if group['kind'] in ('board', 'executive'):
-                    continue
-                for act, matter in {(one['act'], one['matter']) for one in rights}:
-                    answer = ask('may', area, on, body=group['id'], act=act, matter=matter)['result']
-                    n_checked += (act, matter) in joint
-                    if answer['may'] == 'yes' and answer['who']:
-                        self.assertIn(group['id'], answer['who'], (area, on, act, matter))
-        self.assertGreater(n_checked, 1000)
+            joint = {(one['act'], one['matter']) for one in rights if one['who'] == ['safeguarding-partners']}
+            for group in ask('policy-show', area, on, section='governance')['bodies']:
+                is_the_partners = group['id'] == 'lead-partners-group' or (area, group['id']) == ('salford', 'executive')
+                for power in {(one['act'], one['matter']) for one in rights}:
+                    answer = ask('may', area, on, body=group['id'], act=power[0], matter=power[1])['result']
+                    where = area, on, group['id'], power
+                    n_checked += power in joint
+                    if is_the_partners and power in joint and power[0] != 'chair':
+                        self.assertEqual(answer['may'], 'yes', where)
+                    elif answer['may'] == 'yes' and answer['who']:
+                        holders = {group['id'], 'safeguarding-partners'} if is_the_partners else {group['id']}
+                        self.assertTrue(holders & set(answer['who']), where)
+        self.assertGreater(n_checked, 2000)
 
     def test_a_panel_has_none_of_the_partners_duties(self):
         duties = ask('who', 'kent', who='rapid review panel')['who']['owes']
@@ -73,6 +77,11 @@ class Chairs(unittest.TestCase):
                 with self.subTest(area=area, on=on, question=question):
                     answer, = self.answers(area, on, question)
                     self.assertRegex(answer, expected)
+
+    def test_the_printed_page_has_the_answer(self):
+        for question in self.QUESTIONS[0], 'who chairs the executive':
+            answer, = self.answers('leeds', TODAY, question)
+            self.assertIn(answer, html.unescape(ask('who', 'leeds', who=question, format='html')['text']))
 
     def test_a_suggested_chair_is_not_stated_as_a_fact(self):
         answer, = self.answers('leeds', TODAY, 'who chairs the executive')
