@@ -106,6 +106,15 @@ class DiaryTest(CommandTest):
         for entry in answer['entries']:
             self.assertIn(entry['name'][:20], whole)
 
+    def test_a_recurring_duty_is_printed_with_its_count(self):
+        rules = self.file('ours.yaml', 'safeguard-pack: 1\nid: ours\noverlays: rutland\nin-force: {from: 2026-07-01}\n'
+                                       'governance: {bodies: {executive: {meets: 4 times a year}}}\n')
+        events = [{'type': 'executive-met', 'at': day} for day in ('2026-07-14', '2026-10-13', '2027-01-12')]
+        done = self.record('done.json', {'id': 'p', 'year-begins': '1 July', 'events': events})
+        for more in (), ('--explain',):
+            text = self.text('duties', '--area', 'rutland', '--packs', rules, '--at', '2027-05-05', done, *more, columns=200)
+            self.assertIn('3 of 4 in the year from 1 July 2026', text)
+
     def test_a_calendar_file(self):
         text = self.text('diary', *STOCKPORT, '--at', '2019-10-16T09:00', '--ics',
                          self.record('r.json', REVIEW))
