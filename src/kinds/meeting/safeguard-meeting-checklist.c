@@ -62,7 +62,26 @@ typedef struct
   guint all, quorate, not_quorate, for_chair;
 } DecisionCounts;
 
-/* Counts the decisions without a vote, and warns about any that may not be valid. */
+/* The votes that were agreed, or would have been, while the meeting had no quorum. */
+static guint
+count_inquorate_votes (SafeguardResult *result)
+{
+  const GPtrArray *votes = safeguard_list_peek_all (safeguard_result_get_votes (result));
+  guint n = 0;
+
+  for (guint i = 0; i < votes->len; i++)
+    {
+      const SafeguardVoteRuling *one = votes->pdata[i];
+
+      n += one->vote->quorate == SAFEGUARD_QUORATE_NO && !one->vote->is_replaced
+           && one->counted == SAFEGUARD_VOTE_OUTCOME_CARRIED
+           && !safeguard_vote_rule_is_to_notify (one->vote->rule);
+    }
+
+  return n;
+}
+
+/* Counts the decisions without a vote, and warns about any decision that may not be valid. */
 static DecisionCounts
 check_decisions (SafeguardPlan *plan, const GPtrArray *events)
 {
@@ -82,11 +101,13 @@ check_decisions (SafeguardPlan *plan, const GPtrArray *events)
         lacks_vote
             = lacks_vote || safeguard_meeting_decision_lacks_vote (plan->result, events->pdata[i]);
       }
-  if (counts.not_quorate > 0)
+
+  guint n = counts.not_quorate + count_inquorate_votes (plan->result);
+
+  if (n > 0)
     g_ptr_array_add (plan->answer.notices,
-                     g_strdup_printf ("%u %s made while the meeting was not quorate.",
-                                      counts.not_quorate,
-                                      counts.not_quorate == 1 ? "decision was" : "decisions were"));
+                     g_strdup_printf ("%u %s made while the meeting was not quorate.", n,
+                                      n == 1 ? "decision was" : "decisions were"));
   if (lacks_vote)
     safeguard_summary_add_notice (&plan->answer, "A decision seems to be about a matter that has a "
                                                  "voting rule. If it is, record the vote too.");
