@@ -362,7 +362,10 @@ static SafeguardResponse *
 ask (SafeguardCommand *command, SafeguardDayNumber on, gboolean is_narrowed, GError **error)
 {
   g_autoptr (SafeguardJson) request = safeguard_cli_year_begin_request (command, on);
+  g_autofree char *today = on < safeguard_cli_today_number () ? safeguard_cli_today () : NULL;
 
+  /* Work that ended on an unknown date may have been open on an earlier one. */
+  safeguard_command_add (request, "today", today);
   if (is_narrowed)
     {
       safeguard_command_add (request, "owner", options.owner);

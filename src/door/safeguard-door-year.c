@@ -39,6 +39,10 @@ G_DEFINE_AUTOPTR_CLEANUP_FUNC (Asked, asked_free)
 static void
 read_asked (Asked *self, const SafeguardNode *root, SafeguardIssueLog *log)
 {
+  SafeguardMoment today;
+
+  if (safeguard_node_as_moment (safeguard_node_get (root, "today"), log, &today))
+    self->year.today = today.day;
   safeguard_node_as_day (safeguard_node_require (root, "on", log), log, &self->year.on);
   self->year.area = safeguard_node_as_text (safeguard_node_get (root, "policy"), log);
   self->year.owner = safeguard_node_as_text (safeguard_node_get (root, "owner"), log);

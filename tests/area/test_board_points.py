@@ -130,6 +130,19 @@ class Decisions(unittest.TestCase):
             meeting.add('action-agreed', at='2026-10-13', action='A1', what='Book a room', owner='health', due='2027-06-01')
             self.assertRegex(AREA.year([meeting]).answer['summary']['headline'], headline)
 
+    def test_a_vote_without_a_quorum_is_counted_until_it_is_confirmed(self):
+        for police in {}, {'police': 'absent'}:
+            first, second = decide('2026-10-13', PARTNERS[:2]), meet('2027-01-05')
+            first.add('vote', {'at': '2026-10-13', 'decision': 'Buy a desk', 'local-authority': 'yes', 'health': 'yes', **police})
+            second.add('decision-confirmed', at='2027-01-05', meeting=first.id)
+            self.assertIn('2 decisions were made while', first.evaluate().to_json())
+            (_, text), = points(first, second)
+            self.assertRegex(text, '^2 decisions that lacked a quorum')
+            self.assertEqual(points(first, second, period='2026-27 Q4'), [])
+            for view in 'summary', 'overview':
+                self.assertIn('2 decisions are not settled', AREA.year([first]).answer[view]['headline'])
+                self.assertNotIn('settled', AREA.year([first, second]).answer[view]['headline'])
+
     def test_a_meeting_about_one_child_is_never_dated(self):
         area = open_area(self, 'governance:\n  bodies:\n    practice-improvement: {about: child}\n')
         for meeting in (vote('2026-10-19', 'no', 'commission-local-review', body='rapid-review-panel', area=area),
@@ -175,6 +188,27 @@ class Incidents(unittest.TestCase):
         self.assertEqual(points(review_incident(), period='2026-10', status='for-information'), [])
         for record in review_incident(), spend(9_500):
             self.assertIn("left for the quarter's paper", read(record, period='2026-10'))
+
+
+class UndatedEnds(unittest.TestCase):
+    def year(self, on, finished='', due='30/09/2026'):
+        folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (folder / 'actions.csv').write_text('Ref,Action,Owner,Raised,Due,Status,Date completed\n'
+                                            f'A1,Book a room,Police,01/05/2026,{due},Done,{finished}\n')
+        (folder / 'risks.csv').write_text('Ref,Risk,Owner,Likelihood,Impact,Status\nR1,Vacancies,Police,5,5,Closed\n')
+        return AREA.year(str(folder), on=on).answer
+
+    def test_the_year_does_not_clear_an_earlier_date(self):
+        year = self.year('2026-12-31')
+        self.assertEqual((year['actions']['late'], year['actions']['may_have_been_late_refs']), (0, ['A1']))
+        self.assertRegex(year['summary']['headline'], '^1 action may have been overdue')
+        self.assertRegex(year['overview']['headline'], 'not known')
+        self.assertIn('A risk closed on an unknown date', str(year['summary']))
+
+    def test_today_a_date_or_a_later_due_date_is_clear(self):
+        for year in self.year('2027-01-08'), self.year('2026-12-31', '01/10/2026'), self.year('2026-12-31', due='31/12/2026'):
+            self.assertEqual(year['actions']['may_have_been_late_refs'], [])
+            self.assertRegex(year['summary']['headline'], '^No actions are overdue')
 
 
 class OtherWork(unittest.TestCase):

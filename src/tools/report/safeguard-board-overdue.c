@@ -233,38 +233,23 @@ describe_kind (SafeguardBoardPage *self, Findings *found)
 
 /* --- audits and policies in sheets */
 
-static gboolean
-has_undated_end (const SafeguardBoardPage *self, gboolean is_policy)
-{
-  const SafeguardYearRecords *records = self->making->records;
-  SafeguardDayNumber on = self->making->asked.on;
-  gboolean is_found = FALSE;
-
-  if (is_policy)
-    SAFEGUARD_ARRAY_FOREACH (SafeguardYearPolicy, policy, records->policies)
-      is_found
-          |= safeguard_report_may_have_been_late (self->report, policy->due, policy->reviewed, on);
-  else
-    SAFEGUARD_ARRAY_FOREACH (SafeguardYearAudit, audit, records->audits)
-      is_found |= safeguard_report_may_have_been_late (self->report, audit->report_due,
-                                                       audit->reported, on)
-                  || (audit->reported != SAFEGUARD_SOME_DAY
-                      && !safeguard_year_has_come (audit->reported, on)
-                      && safeguard_report_may_have_been_late (self->report, audit->planned,
-                                                              audit->done, on));
-
-  return is_found;
-}
-
 static void
 add_rows (SafeguardBoardPage *self, const GArray *rows, gboolean is_policy)
 {
   const char *one = is_policy ? "policy review" : "audit or audit report";
   const char *many = is_policy ? "policy reviews" : "audits or audit reports";
-  gboolean has_doubt = has_undated_end (self, is_policy);
+  gboolean has_doubt = FALSE;
   SafeguardDayNumber oldest = 0;
   guint n = 0;
+  const SafeguardYearAsked *asked = &self->making->asked;
 
+  if (is_policy)
+    SAFEGUARD_ARRAY_FOREACH (SafeguardYearPolicy, policy, asked->records->policies)
+      has_doubt |= safeguard_year_may_have_been_late (policy->due, policy->reviewed, asked->on,
+                                                      asked->today);
+  else
+    SAFEGUARD_ARRAY_FOREACH (SafeguardYearAudit, audit, asked->records->audits)
+      has_doubt |= safeguard_year_audit_may_have_been_late (asked, audit);
   SAFEGUARD_ARRAY_FOREACH (const SafeguardYearOverdueRow, row, rows)
     {
       if (row->is_policy != is_policy)

@@ -102,15 +102,6 @@ gboolean safeguard_report_has_other_records (const SafeguardYearlyReport *self);
 void safeguard_report_add_priorities (const SafeguardReportMaking *self);
 /* FALSE if the dates that make an action overdue are withheld. */
 gboolean safeguard_report_can_count_overdue (const SafeguardReportMaking *self);
-/* Work that @ended on an unknown date had ended by today, but not necessarily by @on. */
-gboolean safeguard_report_may_have_been_open (const SafeguardYearlyReport *self,
-                                              SafeguardDayNumber ended,
-                                              SafeguardDayNumber on);
-/* Whether such work was also due before @on. */
-gboolean safeguard_report_may_have_been_late (const SafeguardYearlyReport *self,
-                                              SafeguardDayNumber due,
-                                              SafeguardDayNumber ended,
-                                              SafeguardDayNumber on);
 void safeguard_report_add_recommendations (const SafeguardReportMaking *self);
 void safeguard_report_add_reviews (const SafeguardReportMaking *self);
 void safeguard_report_add_audits (const SafeguardReportMaking *self);

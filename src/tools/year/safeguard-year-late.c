@@ -236,6 +236,45 @@ safeguard_year_add_unclear_dates (const SafeguardYearAsked *asked, GPtrArray *li
   safeguard_year_report_some (lines, "Other unclear due dates", others);
 }
 
+gboolean
+safeguard_year_audit_may_have_been_late (const SafeguardYearAsked *asked,
+                                         const SafeguardYearAudit *audit)
+{
+  return safeguard_year_may_have_been_late (audit->report_due, audit->reported, asked->on,
+                                            asked->today)
+         || (!safeguard_year_has_come (audit->reported, asked->on)
+             && safeguard_year_may_have_been_late (audit->planned, audit->done, asked->on,
+                                                   asked->today));
+}
+
+/* A log that says only "Done" does not show that the work was done by an earlier date. */
+void
+safeguard_year_add_undated_ends (const SafeguardYearAsked *asked, GPtrArray *lines)
+{
+  g_autoptr (GPtrArray) actions = safeguard_year_select_undated_ends (asked);
+  g_autoptr (GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
+
+  for (guint i = 0; i < actions->len; i++)
+    {
+      const SafeguardYearAction *action = actions->pdata[i];
+
+      g_ptr_array_add (names, g_strdup (safeguard_year_name (action->ref, action->title)));
+    }
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearAudit, audit, asked->records->audits)
+    if (safeguard_year_audit_may_have_been_late (asked, audit)
+        && safeguard_year_asks_group (asked, audit->group)
+        && safeguard_year_keeps (safeguard_year_match_name (asked, audit->lead)))
+      g_ptr_array_add (
+          names, g_strconcat ("audit ", safeguard_year_name (audit->ref, audit->theme), NULL));
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardYearPolicy, policy, asked->records->policies)
+    if (safeguard_year_may_have_been_late (policy->due, policy->reviewed, asked->on, asked->today)
+        && safeguard_year_asks_group (asked, policy->group)
+        && safeguard_year_shares_work (asked, policy->group))
+      g_ptr_array_add (names, g_strconcat ("review of policy ", policy->title, NULL));
+  safeguard_year_report_some (
+      lines, "These ended on an unknown date, so they may have been overdue", names);
+}
+
 /* "send the rapid review for SI3 (overdue, was due 3 Dec 2025)"; (transfer full) */
 static char *
 describe_incident (const Owed *owed, SafeguardDayNumber on)
@@ -295,6 +334,7 @@ safeguard_year_report_late (const SafeguardYearAsked *asked, GPtrArray *urgent, 
   g_autoptr (GArray) all = find_owed (asked);
 
   safeguard_year_add_unclear_dates (asked, lines);
+  safeguard_year_add_undated_ends (asked, lines);
   for (guint list = 0; list < G_N_ELEMENTS (headings); list++)
     {
       g_autoptr (GPtrArray) names = g_ptr_array_new_with_free_func (g_free);

@@ -42,5 +42,8 @@ typedef struct
 /* The audits and policies in sheets that are overdue, or may be. The oldest is first.
  * (transfer full): of SafeguardYearOverdueRow */
 GArray *safeguard_year_find_overdue_rows (const SafeguardYearAsked *asked);
+/* Whether the audit or its report was due before the date, and was finished on an unknown date. */
+gboolean safeguard_year_audit_may_have_been_late (const SafeguardYearAsked *asked,
+                                                  const SafeguardYearAudit *audit);
 /* Adds a sentence about the steps of incidents that were done late since 1 April. */
 void safeguard_year_report_done_late (const SafeguardYearAsked *asked, GPtrArray *lines);

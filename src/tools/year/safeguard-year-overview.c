@@ -92,11 +92,13 @@ write_figure (const KeyFigure *figure, SafeguardJson *builder)
   safeguard_json_end_object (builder);
 }
 
-/* Writes the figures for overdue and upcoming items, and returns the headline. (transfer full) */
+/* Writes the figures for overdue and upcoming items, and returns the headline. If nothing is
+ * overdue, that is @unsettled, unless it is NULL. (transfer full) */
 static char *
 write_due_figures (const SafeguardYearAsked *asked,
                    gboolean is_complete,
                    guint n_undated,
+                   const char *unsettled,
                    SafeguardJson *builder)
 {
   g_autoptr (GArray) statuses = safeguard_year_get_due_statuses (asked);
@@ -128,6 +130,9 @@ write_due_figures (const SafeguardYearAsked *asked,
                              "due within four weeks", "how many are due within four weeks",
                              soon_rows, is_provisional, is_complete},
                 builder);
+
+  if (overdue_rows->len == 0 && unsettled != NULL)
+    return g_strdup (unsettled);
 
   return describe_overdue (&overdue, is_complete && !is_provisional);
 }
@@ -207,6 +212,7 @@ safeguard_year_write_overview (const SafeguardYearAsked *asked, SafeguardJson *b
   g_ptr_array_extend (omissions, caveats, NULL, NULL);
   safeguard_year_report_incident_gaps (asked, caveats);
   safeguard_year_add_unclear_dates (asked, caveats);
+  safeguard_year_add_undated_ends (asked, caveats);
 
   gboolean are_dates_clear
       = caveats->len == n_omissions && safeguard_year_are_actions_understood (asked->records);
@@ -215,6 +221,7 @@ safeguard_year_write_overview (const SafeguardYearAsked *asked, SafeguardJson *b
     g_ptr_array_add (notices, g_strdup (asked->records->not_used));
 
   guint n_undated = add_undated_actions (asked, caveats);
+  g_autofree char *unsettled = safeguard_year_report_unsettled (asked, notices);
 
   if (asked->records->actions->len == 0)
     g_ptr_array_add (caveats, g_strdup ("No actions were found in the files."));
@@ -225,9 +232,10 @@ safeguard_year_write_overview (const SafeguardYearAsked *asked, SafeguardJson *b
   safeguard_json_begin_object (builder);
   safeguard_json_begin_list (builder, "key_figures");
 
-  g_autofree char *headline = write_due_figures (asked, are_dates_clear, n_undated, builder);
+  g_autofree char *headline
+      = write_due_figures (asked, are_dates_clear, n_undated, unsettled, builder);
 
-  write_risk_figure (asked, is_all_read, builder);
+  write_risk_figure (asked, is_all_read && !safeguard_year_has_undated_closure (asked), builder);
   safeguard_json_end_array (builder);
   safeguard_json_add_text (builder, "headline", headline);
   safeguard_json_add_text (builder, "scope", scope);

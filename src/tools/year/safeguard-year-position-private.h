@@ -7,6 +7,16 @@
 /* Whether @day is known, and is @on or before it. */
 gboolean safeguard_year_has_come (SafeguardDayNumber day, SafeguardDayNumber on);
 
+/* Work that @ended on an unknown date had ended by @today, but not necessarily by @on. */
+gboolean safeguard_year_may_have_been_open (SafeguardDayNumber ended,
+                                            SafeguardDayNumber on,
+                                            SafeguardDayNumber today);
+/* Whether such work was also @due before @on. */
+gboolean safeguard_year_may_have_been_late (SafeguardDayNumber due,
+                                            SafeguardDayNumber ended,
+                                            SafeguardDayNumber on,
+                                            SafeguardDayNumber today);
+
 gboolean safeguard_year_action_is_open (const SafeguardYearAction *self, SafeguardDayNumber on);
 /* An action is not overdue on its due date. */
 gboolean safeguard_year_action_is_late (const SafeguardYearAction *self, SafeguardDayNumber on);

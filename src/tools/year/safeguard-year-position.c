@@ -12,6 +12,23 @@ safeguard_year_has_come (SafeguardDayNumber day, SafeguardDayNumber on)
 }
 
 gboolean
+safeguard_year_may_have_been_open (SafeguardDayNumber ended,
+                                   SafeguardDayNumber on,
+                                   SafeguardDayNumber today)
+{
+  return ended == SAFEGUARD_SOME_DAY && on < today;
+}
+
+gboolean
+safeguard_year_may_have_been_late (SafeguardDayNumber due,
+                                   SafeguardDayNumber ended,
+                                   SafeguardDayNumber on,
+                                   SafeguardDayNumber today)
+{
+  return safeguard_year_may_have_been_open (ended, on, today) && due != 0 && due < on;
+}
+
+gboolean
 safeguard_year_action_is_open (const SafeguardYearAction *self, SafeguardDayNumber on)
 {
   return self->raised <= on && !safeguard_year_has_come (self->ended, on);

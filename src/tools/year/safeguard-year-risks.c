@@ -47,6 +47,36 @@ compare_scores (gconstpointer a, gconstpointer b)
   return strcmp (get_name (one), get_name (other));
 }
 
+static gboolean
+is_asked_for (const SafeguardYearAsked *asked, const SafeguardYearRisk *risk)
+{
+  return safeguard_year_asks_group (asked, risk->group)
+         && safeguard_year_keeps (risk->record != NULL
+                                      ? safeguard_year_match_owners (asked, risk->placed)
+                                      : safeguard_year_match_name (asked, risk->owner));
+}
+
+gboolean
+safeguard_year_has_undated_closure (const SafeguardYearAsked *asked)
+{
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearRisk, risk, asked->records->risks)
+    {
+      const char *passes_to;
+
+      if (risk->opened > asked->on
+          || !safeguard_year_may_have_been_open (risk->closed, asked->on, asked->today)
+          || !is_asked_for (asked, risk))
+        continue;
+
+      int score = safeguard_year_risk_get_score (risk);
+
+      if (score < 0 || score > safeguard_year_find_limit (asked, risk->group, &passes_to))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 GArray *
 safeguard_year_score_risks (const SafeguardYearAsked *asked)
 {
@@ -61,11 +91,7 @@ safeguard_year_score_risks (const SafeguardYearAsked *asked)
       guint before = GPOINTER_TO_UINT (g_hash_table_lookup (known, group));
       SafeguardYearScored scored = {NULL};
 
-      if (!safeguard_year_risk_is_open (risk, asked->on)
-          || !safeguard_year_asks_group (asked, risk->group)
-          || !safeguard_year_keeps (risk->record != NULL
-                                        ? safeguard_year_match_owners (asked, risk->placed)
-                                        : safeguard_year_match_name (asked, risk->owner)))
+      if (!safeguard_year_risk_is_open (risk, asked->on) || !is_asked_for (asked, risk))
         continue;
       if (risk->record != NULL)
         scored = (SafeguardYearScored){.limit = risk->limit, .passes_to = risk->goes_to};
@@ -294,7 +320,10 @@ safeguard_year_report_risks (const SafeguardYearAsked *asked, GPtrArray *lines)
                               unlimited);
   safeguard_year_report_some (lines, "Risks not checked because they have no score or limit",
                               unjudged);
-  if (all->len > 0 && above->len + unlimited->len + unjudged->len == 0)
+  if (above->len == 0 && safeguard_year_has_undated_closure (asked))
+    g_ptr_array_add (
+        lines, g_strdup ("A risk closed on an unknown date, so it may have been above its limit."));
+  else if (all->len > 0 && above->len + unlimited->len + unjudged->len == 0)
     g_ptr_array_add (lines, g_strdup (asked->group != NULL || asked->owner != NULL
                                           ? "None of its risks is above the limit."
                                           : "No risk is above its group's limit."));

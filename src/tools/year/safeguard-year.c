@@ -316,7 +316,8 @@ ask (SafeguardYear *self, const GDate *on, const char *area, const char *owner, 
                               .catalogue = self->catalogue,
                               .area = area != NULL ? area : self->area,
                               .owner = owner,
-                              .group = group};
+                              .group = group,
+                              .today = safeguard_moment_from_instant (g_get_real_time ()).day};
 }
 
 /* The results of stored records and the owners in sheets depend on the question, so they go in

@@ -23,7 +23,8 @@ const today = tools => tools.now().slice(0, 10);
  */
 function ask(tools, more = {}) {
   const {on, owner, group} = office.chosen;
-  const options = Object.entries({on: on || today(tools), policy: officeArea(tools), owner, group}).filter(([, value]) => value);
+  const options = Object.entries({on: on || today(tools), today: today(tools), policy: officeArea(tools), owner, group})
+    .filter(([, value]) => value);
   return tools.year(office.files(), {...Object.fromEntries(options), unread: office.unread, ...more});
 }
 
