@@ -168,13 +168,13 @@ class Risks(unittest.TestCase):
 
 
 class YearlyDuties(unittest.TestCase):
-    def test_a_notice_names_the_date_with_no_entry(self):
+    def test_a_notice_names_an_entry_that_counts_for_an_earlier_year(self):
         for later, expected in ((['2026-04-15'], True), (['2025-12-01'], False), (['2026-04-15', '2026-09-28'], False)):
             record = AREA.create('partnership')
             record.add('opened', at='2024-04-01')
             for day in '2024-09-20', *later:
                 record.add('duty-done', at=day, duty='yearly-report')
-            self.assertEqual(any('30 Sep 2025' in text for text in record.evaluate().summary.notices), expected, later)
+            self.assertEqual(any('15 Apr 2026' in text for text in record.evaluate().summary.notices), expected, later)
 
 
 class Minutes(unittest.TestCase):
