@@ -55,7 +55,8 @@ def review_incident():
     incident.add('facts', at='2026-10-05', child_died=True, abuse_or_neglect_known_or_suspected=True, in_area=True)
     for action in 'other-children', 'strategy-discussion':
         incident.add('immediate-action-done', at='2026-10-05', action=action)
-    for day, event in (6, 'notification-sent'), (19, 'review-undertaken'), (19, 'local-review-decided'), (21, 'rapid-review-sent'):
+    for day, event in ((6, 'notification-sent'), (19, 'review-undertaken'), (19, 'local-review-decided'),
+                       (21, 'rapid-review-sent')):
         incident.add(event, at=f'2026-10-{day:02}')
     return incident
 
@@ -81,7 +82,8 @@ class Quarters(unittest.TestCase):
         records = spend(13_000), vote('2026-10-13', 'no'), decide('2026-12-08', PARTNERS[:2]), duties, review_incident()
         raised = dict(points(*records))
         self.assertEqual(list(raised), ['forecast', 'votes', 'meetings', 'duties'])
-        for topic, fact in ('forecast', '£36,000'), ('votes', 'police'), ('meetings', '8 Dec 2026'), ('duties', '30 Sep 2026'):
+        for topic, fact in (('forecast', '£36,000'), ('votes', 'police'), ('meetings', '8 Dec 2026'),
+                            ('duties', '30 Sep 2026')):
             self.assertIn(fact, raised[topic])
         self.assertNotRegex(read(*records), f'{NAME}|died|death')
 
@@ -127,13 +129,15 @@ class Decisions(unittest.TestCase):
     def test_the_years_headline_is_not_clear_beside_a_split_vote(self):
         for police, headline in ('no', '^1 decision is not settled.$'), ('yes', '^No actions are overdue'):
             meeting = vote('2026-10-13', police)
-            meeting.add('action-agreed', at='2026-10-13', action='A1', what='Book a room', owner='health', due='2027-06-01')
+            meeting.add('action-agreed', at='2026-10-13', action='A1', what='Book a room', owner='health',
+                        due='2027-06-01')
             self.assertRegex(AREA.year([meeting]).answer['summary']['headline'], headline)
 
     def test_a_vote_without_a_quorum_is_counted_until_it_is_confirmed(self):
         for police in {}, {'police': 'absent'}:
             first, second = decide('2026-10-13', PARTNERS[:2]), meet('2027-01-05')
-            first.add('vote', {'at': '2026-10-13', 'decision': 'Buy a desk', 'local-authority': 'yes', 'health': 'yes', **police})
+            first.add('vote', {'at': '2026-10-13', 'decision': 'Buy a desk', 'local-authority': 'yes', 'health': 'yes',
+                               **police})
             second.add('decision-confirmed', at='2027-01-05', meeting=first.id)
             self.assertIn('2 decisions were made while', first.evaluate().to_json())
             (_, text), = points(first, second)
@@ -167,7 +171,8 @@ class Money(unittest.TestCase):
         fund.add('budget-proposed', at='2026-01-12', year='2026-27', pounds=120_000)
 
         def state(day):
-            return next(str(item.state) for item in fund.evaluate(day).checklist if item.id == 'contributions-agreed/2026-27')
+            return next(str(item.state) for item in fund.evaluate(day).checklist
+                        if item.id == 'contributions-agreed/2026-27')
 
         self.assertEqual([state(day) for day in ('2026-03-31', '2026-04-01', '2027-01-08')], ['due'] * 3)
         self.assertIn('contributions-agreed/2026-27', [row['checklist_id'] for row in AREA.list_due([fund])])
@@ -206,7 +211,8 @@ class UndatedEnds(unittest.TestCase):
         self.assertIn('A risk closed on an unknown date', str(year['summary']))
 
     def test_today_a_date_or_a_later_due_date_is_clear(self):
-        for year in self.year('2027-01-08'), self.year('2026-12-31', '01/10/2026'), self.year('2026-12-31', due='31/12/2026'):
+        for year in (self.year('2027-01-08'), self.year('2026-12-31', '01/10/2026'),
+                     self.year('2026-12-31', due='31/12/2026')):
             self.assertEqual(year['actions']['may_have_been_late_refs'], [])
             self.assertRegex(year['summary']['headline'], '^No actions are overdue')
 
@@ -214,7 +220,8 @@ class UndatedEnds(unittest.TestCase):
 class OtherWork(unittest.TestCase):
     def test_an_overdue_step_is_named_in_the_packs_words(self):
         risk = AREA.create('risk', NAME)
-        risk.add('raised', at='2026-05-01', what=f'Press interest in {NAME}', likelihood=1, impact=2, review_on='2026-10-07')
+        risk.add('raised', at='2026-05-01', what=f'Press interest in {NAME}', likelihood=1, impact=2,
+                 review_on='2026-10-07')
         (topic, text), = points(risk)
         self.assertEqual(topic, 'risks')
         self.assertRegex(text, 'review the risk.* 7 Oct 2026')

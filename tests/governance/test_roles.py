@@ -28,14 +28,15 @@ def may(area, body, act, matter, on=TODAY):
 
 class Powers(unittest.TestCase):
     def test_every_group_against_every_power(self):
-        """The lead partners act for the partners, and so does Salford's executive. Any other group needs to be named."""
+        """The lead partners act for the partners, and so does Salford's executive. Others must be named."""
         n_checked = 0
         for area, on in SETTINGS:
             rights = [one for one in ask('policy-show', area, on, section='decisions')['decisions']
                       if one['matter'] and not one['forbidden']]
             joint = {(one['act'], one['matter']) for one in rights if one['who'] == ['safeguarding-partners']}
             for group in ask('policy-show', area, on, section='governance')['bodies']:
-                is_the_partners = group['id'] == 'lead-partners-group' or (area, group['id']) == ('salford', 'executive')
+                is_the_partners = (group['id'] == 'lead-partners-group'
+                                   or (area, group['id']) == ('salford', 'executive'))
                 for power in {(one['act'], one['matter']) for one in rights}:
                     answer = ask('may', area, on, body=group['id'], act=power[0], matter=power[1])['result']
                     where = area, on, group['id'], power
