@@ -122,6 +122,15 @@ class ImmediateRisk(unittest.TestCase):
     def test_escalating_leaves_the_danger(self):
         self.assertEqual(list_urgent(dispute('immediate-risk', self.SENIOR)), {'immediate-risk', 'keep-safe'})
 
+    def test_an_escalation_names_senior_managers_only_if_it_reached_their_stage(self):
+        for area, is_named in ('halton', True), ('salford', False):
+            record = safeguard.Area.open(area, now='2022-10-03T12:00' if area == 'salford' else '2026-05-12T12:00').create('dispute')
+            record.add('raised', by='police', parties=['police', 'local-authority'], kind='between-practitioners')
+            record.add('at-risk')
+            record.add(*(self.SENIOR if is_named else ['escalated']))
+            task, = (item for item in record.evaluate().checklist if item.id == 'escalate-for-risk')
+            self.assertEqual((task.state, 'senior' in task.done_label), ('done', is_named))
+
     def test_its_end_leaves_only_a_separate_risk(self):
         self.assertEqual(list_urgent(dispute('immediate-risk', 'immediate-risk-ended')) & self.WORK, set())
         self.assertEqual(list_urgent(dispute('at-risk', 'immediate-risk', 'immediate-risk-ended')) & self.WORK,
