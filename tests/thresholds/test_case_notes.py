@@ -365,7 +365,7 @@ class IndicatorsForANote(unittest.TestCase):
             self.assertEqual(caught.exception.code, 'unknown-entry')
 
 
-class FirstNotes(unittest.TestCase):
+class FactsInFirstNotes(unittest.TestCase):
     """The sentences are invented, and the judgements are model-labelled."""
 
     def read(self, text):

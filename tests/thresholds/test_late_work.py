@@ -43,10 +43,12 @@ class ConferenceTest(unittest.TestCase):
                 self.assertIn('10 Jun 2026', str(record.evaluate(f'2026-{day}').summary))
 
     def test_asking_calms_it_for_a_week(self):
-        for act, fields in ('step-done', {'step': CHASE}), ('step-done', {'step': REVIEW}), ('step-booked', {'step': CHASE, 'for': '2027-07-10'}):
+        for act, fields in (('step-done', {'step': CHASE}), ('step-done', {'step': REVIEW}),
+                            ('step-booked', {'step': CHASE, 'for': '2027-07-10'})):
             with self.subTest(act, **fields):
                 record = keep(*PLAN, ('2026-07-01', act, fields))
-                self.assertEqual([items(record, day)[CHASE].urgency for day in ('2026-07-07', '2026-07-08')], ['next', 'today'])
+                self.assertEqual([items(record, day)[CHASE].urgency for day in ('2026-07-07', '2026-07-08')],
+                                 ['next', 'today'])
 
     def test_each_way_to_answer_is_an_outcome(self):
         self.assertEqual([outcome.act for outcome in items(keep(*PLAN), '2026-07-01')[CHASE].outcomes],
@@ -60,14 +62,16 @@ class ConferenceTest(unittest.TestCase):
 
 class OtherWorkTest(unittest.TestCase):
     def test_a_late_return_interview_stays_in_the_summary(self):
-        record = keep(('2026-10-05', 'went-missing'), ('2026-10-05', 'referral-sent'), ('2026-10-06', 'child-found-or-returned'),
+        record = keep(('2026-10-05', 'went-missing'), ('2026-10-05', 'referral-sent'),
+                      ('2026-10-06', 'child-found-or-returned'),
                       ('2026-10-06', 'referral-decided'))
         self.assertRegex(str(record.evaluate('2026-10-13').summary), 'return home interview.*9 Oct 2026')
 
     def test_a_tick_ends_one_wait_and_starts_the_next(self):
         entries = [*CARE]
         step = 'looked-after-first-review'
-        for day, due in ('2026-07-15', date(2026, 10, 15)), ('2026-11-02', date(2027, 5, 2)), ('2027-06-01', date(2027, 12, 1)):
+        for day, due in (('2026-07-15', date(2026, 10, 15)), ('2026-11-02', date(2027, 5, 2)),
+                         ('2027-06-01', date(2027, 12, 1))):
             entries.append((day, 'step-done', {'step': step}))
             result = keep(*entries).evaluate(day)
             reviews = [item for item in result.checklist if 'review-held' in (item.act or '')]
@@ -92,11 +96,13 @@ class OtherWorkTest(unittest.TestCase):
 
 class AssessmentTest(unittest.TestCase):
     def find_due(self, record, day):
-        return [item.due for item in record.evaluate(day).checklist if item.act == 'assessment-completed' and item.state in ('later', 'due')]
+        return [item.due for item in record.evaluate(day).checklist if item.act == 'assessment-completed'
+                and item.state in ('later', 'due')]
 
     def test_the_45_days_count_from_the_referral(self):
         accepted = ('2026-09-14', 'referral-decided')
-        for entries in ([accepted], [accepted, ('2026-09-14', 'assessment-started')], [('2026-10-26', 'assessment-started')],
+        for entries in ([accepted], [accepted, ('2026-09-14', 'assessment-started')],
+                        [('2026-10-26', 'assessment-started')],
                         [('2026-09-10', 'referral-sent'), accepted],
                         [('2026-09-08', 'no-further-action'), ('2026-09-09', 'decision-challenged'), accepted]):
             with self.subTest(entries):
@@ -111,7 +117,8 @@ class AssessmentTest(unittest.TestCase):
 
     def test_nothing_is_awaited_after_its_outcome(self):
         for act in ('assessment-completed', 'no-further-action', 'child-in-need-plan-began', 'case-closed',
-                    'child-in-need-review-held', 'child-in-need-plan-ended', 'core-group-held', 'review-conference-held',
+                    'child-in-need-review-held', 'child-in-need-plan-ended', 'core-group-held',
+                    'review-conference-held',
                     'child-protection-plan-ended', 'looked-after-review-held', 'ceased-to-be-looked-after',
                     'taken-over-elsewhere', 'transferred-out'):
             with self.subTest(act):
