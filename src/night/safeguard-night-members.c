@@ -83,7 +83,10 @@ set_holder (Members *self,
             const SafeguardFeedLog *before)
 {
   g_autofree char *old_team = safeguard_area_record_find_extra (self->record, "x-team");
+  g_autofree char *seen
+      = given->last_seen != 0 ? safeguard_day_number_to_iso (given->last_seen) : NULL;
 
+  set_text (self, "x-last-seen", seen);
   set_text (self, "x-worker", given->worker);
   set_text (self, "x-shown-id", given->shown_id);
   set_json (self, "x-also-with", given->also_with);

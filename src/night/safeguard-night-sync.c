@@ -123,6 +123,44 @@ safeguard_night_sync_rows (const SafeguardNight *self,
                       : NULL;
 }
 
+static void
+write_source_options (gpointer data, SafeguardJson *json)
+{
+  const SafeguardSource *source = data;
+
+  safeguard_json_begin_object (json);
+  safeguard_json_add_day (json, "live-from", source->live_from);
+  write_names (json, "not-held", source->not_held, NULL);
+  write_names (json, "held", source->held, NULL);
+  safeguard_json_end_object (json);
+}
+
+SafeguardAreaRecord *
+safeguard_source_make_record (const SafeguardSource *self,
+                              SafeguardSourceRecord *given,
+                              SafeguardArea *area,
+                              GError **error)
+{
+  g_autofree char *text = safeguard_source_record_take_rows (given);
+  /* It is never stored, and a child's ID need not be a valid id for a record. */
+  g_autoptr (SafeguardAreaRecord) record
+      = safeguard_area_create (area, "concern", "unstored", error);
+  g_autoptr (SafeguardDocument) fields
+      = record != NULL
+            ? safeguard_document_write ("fields", write_source_options, (gpointer)self, error)
+            : NULL;
+  g_autoptr (SafeguardDocument) rows
+      = fields != NULL ? safeguard_document_read_record ("rows", text, strlen (text), error) : NULL;
+  g_autoptr (SafeguardTable) table
+      = rows != NULL
+            ? safeguard_area_record_sync_node (
+                  record, safeguard_document_get_root (rows), safeguard_document_get_root (fields),
+                  (SafeguardSyncContext){SAFEGUARD_MISSING_EXPECTED, TRUE, TRUE}, NULL, error)
+            : NULL;
+
+  return table != NULL ? g_steal_pointer (&record) : NULL;
+}
+
 /* A wrong option would otherwise be reported once for each record. */
 gboolean
 safeguard_night_check_options (SafeguardNight *self, GError **error)

@@ -95,6 +95,7 @@
     <file alias="other-names.yaml">defaults/other-names.yaml</file>
     <file alias="record-links.yaml">defaults/record-links.yaml</file>
     <file alias="night.yaml">defaults/night.yaml</file>
+    <file alias="table-codes.yaml">defaults/table-codes.yaml</file>
     <file alias="table-rows.yaml">defaults/table-rows.yaml</file>
     <file alias="row-order.yaml">defaults/row-order.yaml</file>
     <file alias="import-stages.yaml">defaults/import-stages.yaml</file>

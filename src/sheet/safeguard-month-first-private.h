@@ -15,5 +15,9 @@ typedef struct
 /* This rewinds the table. Fails with TOO_LARGE. */
 gboolean
 safeguard_month_first_find (SafeguardMonthFirst *self, SafeguardExtract *extract, GError **error);
+/* The same for a table whose export has the month first elsewhere. So `is_usual` is set unless a
+ * column of this table has the day first. */
+gboolean
+safeguard_month_first_assume (SafeguardMonthFirst *self, SafeguardExtract *extract, GError **error);
 void safeguard_month_first_clear (SafeguardMonthFirst *self);
 gboolean safeguard_month_first_has (const SafeguardMonthFirst *self, guint column);

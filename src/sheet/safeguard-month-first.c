@@ -40,15 +40,14 @@ count_row (SafeguardMonthFirst *self, const SafeguardExtractRow *row)
     }
 }
 
-gboolean
-safeguard_month_first_find (SafeguardMonthFirst *self, SafeguardExtract *extract, GError **error)
+static gboolean
+count_dates (SafeguardMonthFirst *self,
+             SafeguardExtract *extract,
+             gboolean has_month_first,
+             GError **error)
 {
-  gsize length;
-  const char *text = safeguard_extract_get_text (extract, &length);
-  gboolean has_month_first = FALSE, has_day_first = FALSE;
+  gboolean has_day_first = FALSE;
 
-  if (!may_have_any (text, length))
-    return TRUE;
   self->columns = g_array_new (FALSE, TRUE, sizeof (Evidence));
   while (safeguard_extract_get_n_rows (extract) > 0)
     {
@@ -69,6 +68,21 @@ safeguard_month_first_find (SafeguardMonthFirst *self, SafeguardExtract *extract
     safeguard_month_first_clear (self);
 
   return safeguard_extract_start_again (extract, error);
+}
+
+gboolean
+safeguard_month_first_find (SafeguardMonthFirst *self, SafeguardExtract *extract, GError **error)
+{
+  gsize length;
+  const char *text = safeguard_extract_get_text (extract, &length);
+
+  return !may_have_any (text, length) || count_dates (self, extract, FALSE, error);
+}
+
+gboolean
+safeguard_month_first_assume (SafeguardMonthFirst *self, SafeguardExtract *extract, GError **error)
+{
+  return count_dates (self, extract, TRUE, error);
 }
 
 void

@@ -37,7 +37,8 @@ test('team and worker, and one team alone', async () => {
   await page.selectOption('#team', {label: 'No team recorded'});
   assert.deepEqual(await rows.locator('th').allInnerTexts(), ['A-5']);
   const sheet = await saved(page, page.getByRole('button', {name: 'Save the overdue list'}));
-  assert.match(sheet.text, /"A-1","Assessment","2023-12-04","118","North","P\. Lane"/);
+  assert.match(sheet.text, /"A-1","Assessment","overdue","[\d-]+","2023-12-04","North","P\. Lane"/);
+  assert.match(sheet.text.split('\r\n')[1], /"incomplete"/);
   assert.deepEqual(page.troubles, []);
 });
 

@@ -228,6 +228,6 @@ safeguard_case_rows_end_children (SafeguardCaseRows *self)
         child->death = child->ended_by_death;
     }
   /* A sync still has to name those who are in no other file. */
-  if (self->history == NULL)
+  if (!self->is_sync)
     g_hash_table_remove_all (self->lives);
 }

@@ -70,6 +70,12 @@ gboolean safeguard_case_concerns_have_row (const SafeguardCaseConcerns *self,
                                            const SafeguardCaseEvaluator *evaluator,
                                            guint first);
 
+/* Adds a SafeguardCaseDuty to @duties for each open task that a caseload lists. Returns the number
+ * that it leaves out because they only may be late. @doubts is a record's `may_be_due`, or NULL. */
+guint safeguard_case_list_open_duties (SafeguardResult *result,
+                                       const SafeguardNode *doubts,
+                                       guint32 child,
+                                       GArray *duties);
 /* Returns NULL if the child has no record. Free it with safeguard_case_tasks_finish(). */
 GArray *safeguard_case_concerns_dup_tasks (const SafeguardCaseConcerns *self, guint32 child);
 /* Gives the open duties from index @first the dates of their tasks, and removes any that has no

@@ -78,7 +78,7 @@ safeguard_case_rows_report_wrong (SafeguardCaseRows *self,
     g_hash_table_add (self->faulty_files, g_strdup (spot->file));
   self->error_line = spot->line;
   self->n_left_out += cost == SAFEGUARD_CASE_COSTS_ROW ? 1 : 0;
-  if (self->n_told++ >= (self->history != NULL ? MAX_QUERIES : MAX_TOLD))
+  if (self->n_told++ >= (self->is_sync ? MAX_QUERIES : MAX_TOLD))
     return;
 
   g_autofree char *numbered

@@ -3,6 +3,7 @@
 
 #include "safeguard-case-history-private.h"
 #include "safeguard-extract-private.h"
+#include "safeguard-table-codes-private.h"
 
 /* The tables of the Standard Safeguarding Dataset. They refer to each other by ID and can be given
  * in any order, so they are kept until every file has been opened. */
@@ -93,7 +94,38 @@ typedef struct
   gboolean month_first[SAFEGUARD_DATASET_N_ROLES];
   gboolean has_rows;
   GHashTable *unseen; /* the link and date of each visit that did not see a child; or NULL */
+  gboolean follows_month_first; /* only the export's other tables show that order */
+  gboolean is_recorded;         /* some row has its "seen" flag, health status or role */
+
+  GArray *coded;                      /* its coded columns */
+  GPtrArray *local;                   /* the council's own values in the current row */
+  const SafeguardExtractRow *written; /* that row, as the file has it */
+  SafeguardExtractRow decoded;
+  GPtrArray *cells; /* of @decoded */
 } SafeguardDatasetTable;
+
+static inline const char *
+safeguard_dataset_table_get_text (const SafeguardDatasetTable *self,
+                                  const SafeguardExtractRow *row,
+                                  SafeguardDatasetRole role)
+{
+  return self->roles[role] >= 0 ? safeguard_extract_field (row, (guint)self->roles[role]) : "";
+}
+
+/* Finds the coded columns, and whether they are recorded. It rewinds the table. */
+gboolean safeguard_dataset_table_find_codes (SafeguardDatasetTable *self,
+                                             SafeguardCaseRows *rows,
+                                             GError **error);
+/* Returns @row with each coded cell replaced by its meaning. It lasts until the next call. */
+const SafeguardExtractRow *safeguard_dataset_table_decode (SafeguardDatasetTable *self,
+                                                           SafeguardCaseRows *rows,
+                                                           const SafeguardExtractRow *row);
+/* The meaning of the current row's coded @field, or "". */
+const char *safeguard_dataset_table_get_meaning (const SafeguardDatasetTable *self,
+                                                 SafeguardCaseField field);
+/* Whether the row is an allocation for someone who has no referral, such as an adult. */
+gboolean safeguard_dataset_table_is_outside (const SafeguardDatasetTable *self,
+                                             const SafeguardExtractRow *row);
 
 /* If @extract is a table of the dataset, takes it to read later and returns TRUE. */
 gboolean safeguard_case_rows_keep_dataset_table (SafeguardCaseRows *self,
@@ -113,13 +145,15 @@ SafeguardDayNumber safeguard_dataset_table_read_date (const SafeguardDatasetTabl
                                                       SafeguardDatasetRole role);
 /* Returns NULL if the cell has no key. (transfer full) */
 char *safeguard_dataset_read_key (const char *text);
-/* Adds a row to the history. @episode has what the caller knows about it. */
-void safeguard_dataset_table_add_episode (const SafeguardDatasetTable *self,
-                                          SafeguardCaseRows *rows,
-                                          const SafeguardExtractRow *row,
-                                          SafeguardCaseFrame *frame,
-                                          SafeguardEpisode episode);
-/* Applies the table's rules to the fields of a row. Returns FALSE if the row is not counted. */
+/* Adds a decoded row to the history, if it counts. @episode starts with what the caller knows about
+ * the row, and gets the rest. Returns FALSE if the row is not work that a measure counts. */
+gboolean safeguard_dataset_table_add_episode (const SafeguardDatasetTable *self,
+                                              SafeguardCaseRows *rows,
+                                              const SafeguardExtractRow *row,
+                                              SafeguardCaseFrame *frame,
+                                              SafeguardEpisode *episode);
+/* Adds a decoded row to the history, and completes @frame for the measures. Returns FALSE if they
+ * do not count it. */
 gboolean safeguard_dataset_table_take_row (SafeguardDatasetTable *self,
                                            SafeguardCaseRows *rows,
                                            const SafeguardExtractRow *row,

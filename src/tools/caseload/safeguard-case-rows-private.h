@@ -17,6 +17,8 @@ typedef gboolean (*SafeguardCaseWatch) (gsize read, gpointer data);
 
 typedef struct _SafeguardCareRecords SafeguardCareRecords;
 typedef struct _SafeguardCaseHistory SafeguardCaseHistory;
+typedef struct _SafeguardTableCodes SafeguardTableCodes;
+void safeguard_table_codes_free (SafeguardTableCodes *self);
 
 /* A location in the files. */
 typedef struct
@@ -63,7 +65,11 @@ struct _SafeguardCaseRows
   GHashTable *unclear;      /* see safeguard-case-unclear-private.h; or NULL */
   gboolean has_every_visit; /* to looked-after children, not only the latest */
   struct _SafeguardCaseConcerns *concerns; /* or NULL if there are no stored records */
-  SafeguardCaseHistory *history;           /* NULL unless the files are read for `safeguard sync` */
+  SafeguardCaseHistory *history;           /* NULL unless there is a sync or a dataset */
+  SafeguardTableCodes *codes;              /* NULL until they are needed */
+  gboolean is_sync;                        /* the files are read only for their history */
+  gboolean has_mixed_dates; /* some tables have the day first, and others the month */
+  guint n_doubted;          /* open tasks whose status the dataset cannot show */
   SafeguardNotUsed *not_used;
   guint n_other_files;      /* in folders */
   char *lost_zeros;         /* a sentence about IDs that may have lost them, or NULL */

@@ -71,6 +71,7 @@ safeguard_case_rows_free (SafeguardCaseRows *self)
   g_clear_pointer (&self->dataset, safeguard_case_dataset_free);
   g_clear_pointer (&self->concerns, safeguard_case_concerns_free);
   g_clear_pointer (&self->history, safeguard_case_history_free);
+  g_clear_pointer (&self->codes, safeguard_table_codes_free);
   g_clear_pointer (&self->unclear, g_hash_table_unref);
   g_hash_table_unref (self->places);
   g_ptr_array_unref (self->ids);
@@ -426,7 +427,7 @@ safeguard_case_rows_add_frame (SafeguardCaseRows *self,
   self->filled_of_file |= frame->has & ~frame->blank;
   safeguard_case_rows_take_life (self, known, frame);
   /* A census does not record whether a referral is still waiting for its decision. */
-  if (self->history != NULL)
+  if (self->is_sync)
     safeguard_case_history_add_frame (
         self, frame,
         (SafeguardEpisode){.child = child,

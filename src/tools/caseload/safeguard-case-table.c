@@ -291,9 +291,11 @@ take_field (SafeguardCaseRows *self,
         frame->unread |= SAFEGUARD_CASE_BIT (field);
       report_not_calculated (self, spot, field, SAFEGUARD_CASE_COSTS_VALUE);
     }
-  else if (!set_field (self, frame, field, &cell, month_first))
+  else if (!set_field (self, frame, field, &cell, month_first)
+           && !(self->dataset != NULL && g_str_equal (cell.text, SAFEGUARD_CODE_UNKNOWN)
+                && safeguard_case_field_says (field) != SAFEGUARD_CASE_SAYS_DAY))
     safeguard_case_rows_report_unread (self, spot, field);
-  if (self->history != NULL && safeguard_case_field_says (field) == SAFEGUARD_CASE_SAYS_DAY
+  if (self->is_sync && safeguard_case_field_says (field) == SAFEGUARD_CASE_SAYS_DAY
       && (frame->unread & SAFEGUARD_CASE_BIT (field)) != 0)
     safeguard_case_history_get_table (self->history)->n_unread_dates++;
 }
@@ -526,8 +528,11 @@ read_cells (SafeguardCaseRows *self,
   if (!columns->counts)
     return TRUE;
   if (columns->group >= 0 && (guint)columns->group < row->n_fields)
-    safeguard_case_rows_set_group (self, child, get_text (columns, row, columns->group),
-                                   safeguard_case_rows_rank (self, &frame));
+    safeguard_case_rows_set_group (
+        self, child,
+        get_text (columns, columns->dataset != NULL ? columns->dataset->written : row,
+                  columns->group),
+        safeguard_case_rows_rank (self, &frame));
   safeguard_case_rows_check_frame (self, &frame, NULL, spot);
   safeguard_case_rows_add_frame (self, &frame, child, 0);
 
@@ -635,7 +640,7 @@ read_row (SafeguardCaseRows *self,
   const char *text = safeguard_extract_field (row, (guint)columns->child);
   SafeguardCell id = safeguard_cell_read (text);
   SafeguardHistoryTable *table
-      = self->history != NULL ? safeguard_case_history_get_table (self->history) : NULL;
+      = self->is_sync ? safeguard_case_history_get_table (self->history) : NULL;
   GSList own = {(gpointer)text};
   gboolean is_counted = FALSE, has_child = FALSE;
 
@@ -650,6 +655,14 @@ read_row (SafeguardCaseRows *self,
       return FALSE;
     }
   check_year (self, spot, columns, row);
+  if (columns->dataset != NULL && safeguard_dataset_table_is_outside (columns->dataset, row))
+    {
+      if (table != NULL)
+        table->n_outside++;
+      return FALSE;
+    }
+  if (columns->dataset != NULL)
+    row = safeguard_dataset_table_decode (columns->dataset, self, row);
   for (const GSList *person = columns->dataset != NULL ? safeguard_dataset_table_find_people (
                                                              columns->dataset, self, row, &own)
                                                        : &own;
@@ -771,6 +784,8 @@ find_month_first (SafeguardCaseRows *self,
 {
   SafeguardMonthFirst *found = &columns->month_first;
 
+  if (columns->dataset != NULL && columns->dataset->follows_month_first)
+    return safeguard_month_first_assume (found, extract, error) && find_names (columns, extract);
   if (!safeguard_month_first_find (found, extract, error))
     return FALSE;
   /* The extract has reloaded its first rows, so find the headings again. */
@@ -999,7 +1014,7 @@ read_file (SafeguardCaseRows *self,
   if (columns->dataset != NULL)
     begin_dataset_file (self, file, columns);
   columns->n_headings = columns->names->n_fields;
-  if (self->history != NULL)
+  if (self->is_sync)
     begin_history_table (self->history, name, columns);
 
   g_autoptr (GPtrArray) unknown = list_unknown_headings (columns, file);

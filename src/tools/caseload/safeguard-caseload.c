@@ -4,7 +4,9 @@
 
 #include <string.h>
 
+#include "safeguard-case-open-duties-private.h"
 #include "safeguard-case-unclear-private.h"
+#include "safeguard-table-codes-private.h"
 #include "safeguard-caseload-care-private.h"
 #include "safeguard-case-unsupported-private.h"
 #include "safeguard-case-gaps-private.h"
@@ -18,6 +20,7 @@
 #include "safeguard-list-private.h"
 #include "safeguard-policy-private.h"
 #include "safeguard-workbook-private.h"
+#include "safeguard-join-private.h"
 #include "safeguard-issue-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-case-concerns-private.h"
@@ -122,6 +125,8 @@ read_lists (SafeguardCaseRows *rows, const char *name, GBytes *bytes, GError **e
 {
   gboolean is_misnamed = safeguard_walk_report_is_misnamed (rows->found, name);
 
+  if (safeguard_codes_file_has_name (name))
+    return safeguard_case_rows_read_codes (rows, name, bytes, error);
   if (is_misnamed || safeguard_record_file_inspect (name, bytes) != SAFEGUARD_FILE_OTHER)
     return safeguard_case_rows_add_record_file (rows, name, bytes, is_misnamed, error);
 
@@ -621,6 +626,12 @@ safeguard_caseload_list_unknown (const SafeguardCaseload *self)
   GPtrArray *unknown = safeguard_caseload_list_uncovered (self);
 
   safeguard_case_rows_list_gaps (self->rows, self->duties, unknown);
+  if (self->rows->n_doubted > 0)
+    g_ptr_array_add (
+        unknown,
+        g_strdup_printf (
+            "the status of %u %s that may be due, because a code or an earlier date is not known",
+            self->rows->n_doubted, self->rows->n_doubted == 1 ? "duty" : "duties"));
   if (self->rows->n_lost > 0)
     g_ptr_array_add (unknown,
                      g_strdup_printf ("the outcome for %u %s found only in an earlier return",
@@ -664,7 +675,7 @@ safeguard_caseload_count_unknown_work (const SafeguardCaseload *self)
 
   /* The other gaps are about work that has ended, or about a measure. */
   return count_uncovered (rows) + rows->n_lost + rows->n_partly_lost + (guint)rows->n_left_out
-         + rows->n_unread_starts + rows->n_gaps[SAFEGUARD_CASE_GAP_ASSESSMENT]
+         + rows->n_doubted + rows->n_unread_starts + rows->n_gaps[SAFEGUARD_CASE_GAP_ASSESSMENT]
          + rows->n_gaps[SAFEGUARD_CASE_GAP_REFERRAL] + rows->n_gaps[SAFEGUARD_CASE_GAP_PLAN_STATUS]
          + (rows->concerns != NULL ? rows->concerns->n_unknown : 0);
 }
@@ -678,16 +689,33 @@ safeguard_caseload_needs_export_date (const SafeguardCaseload *self)
 char *
 safeguard_caseload_describe_missing_work (const SafeguardCaseload *self)
 {
-  g_autofree char *omissions = safeguard_case_rows_describe_omissions (self->rows);
-  guint n = self->is_small ? count_uncovered (self->rows) : 0;
+  g_autoptr (GPtrArray) sentences = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GPtrArray) unchecked = safeguard_caseload_list_unchecked (self);
+  char *omissions = safeguard_case_rows_describe_omissions (self->rows);
+  guint n = safeguard_caseload_count_unknown_work (self);
 
-  if (n == 0)
-    return g_steal_pointer (&omissions);
+  if (omissions != NULL)
+    g_ptr_array_add (sentences, omissions);
+  if (n > 0)
+    g_ptr_array_add (sentences,
+                     g_strdup_printf ("The status of %u %s is not known. %s", n,
+                                      n == 1 ? "duty" : "duties",
+                                      safeguard_caseload_needs_export_date (self)
+                                          ? "To check work that was due after the files' latest "
+                                            "date, give the date of the export."
+                                          : "Add or correct the data in the files."));
+  if (unchecked->len > 0)
+    {
+      g_autofree char *names = safeguard_join (unchecked, " and ");
 
-  return g_strdup_printf ("%s%sThe status of %u %s is not known. To check work that was due after "
-                          "the files' latest date, give the date of the export.",
-                          omissions != NULL ? omissions : "", omissions != NULL ? " " : "", n,
-                          n == 1 ? "duty" : "duties");
+      g_ptr_array_add (
+          sentences, g_strdup_printf ("Not checked, because the files leave them out: %s.", names));
+    }
+  if (sentences->len == 0)
+    return NULL;
+  g_ptr_array_add (sentences, NULL);
+
+  return g_strjoinv (" ", (char **)sentences->pdata);
 }
 
 /* No single population applies to several authorities. */
@@ -749,7 +777,7 @@ finish (SafeguardCaseload *self, const SafeguardCaseOptions *said, GError **erro
   safeguard_care_finish (self->rows);
   judge (self);
 
-  return TRUE;
+  return safeguard_caseload_take_open_duties (self, said->catalogue, said->area, error);
 }
 
 SafeguardCaseload *
@@ -766,7 +794,9 @@ safeguard_caseload_for_period (SafeguardCaseload *reader,
     return NULL;
   judge (self);
 
-  return g_steal_pointer (&self);
+  return safeguard_caseload_take_open_duties (self, said->catalogue, said->area, error)
+             ? g_steal_pointer (&self)
+             : NULL;
 }
 
 static SafeguardCaseload *
@@ -796,6 +826,11 @@ safeguard_caseload_read_inputs (SafeguardInput *const *inputs,
 
   for (guint i = 0; inputs[i] != NULL; i++)
     if (!read_input (self->rows, inputs[i], error))
+      return NULL;
+  for (guint i = 0; self->rows->dataset != NULL && inputs[i] != NULL; i++)
+    if (safeguard_input_get_path (inputs[i]) != NULL
+        && !safeguard_case_rows_read_codes_beside (self->rows, safeguard_input_get_path (inputs[i]),
+                                                   error))
       return NULL;
 
   return finish (self, said, error) ? g_steal_pointer (&self) : NULL;

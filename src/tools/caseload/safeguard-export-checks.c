@@ -181,9 +181,14 @@ check_dataset_table (const SafeguardCaseHistory *history,
           if (column->is_needed)
             check_column (table, heading, source);
         }
+      if (table->n_outside == table->n_rows
+          && safeguard_rows_are_many (table->n_outside, table->n_rows))
+        safeguard_source_reject (source, "unlinked",
+                                 "none of the %u rows of %s has a person ID or a referral",
+                                 table->n_rows, table->file);
       /* The old rows of many tables have lost their parent, but most rows have not. */
       if (kind > SAFEGUARD_DATASET_PROFESSIONALS && kind != SAFEGUARD_DATASET_PERSON
-          && table->n_unlinked > table->n_rows / 2
+          && table->n_unlinked > (table->n_rows - table->n_outside) / 2
           && safeguard_rows_are_many (table->n_unlinked, table->n_rows))
         safeguard_source_reject (source, "unlinked", "%u of the %u rows of %s lead to no child",
                                  table->n_unlinked, table->n_rows, table->file);
@@ -329,6 +334,9 @@ safeguard_export_check_tables (const SafeguardCaseRows *rows,
   for (SafeguardDatasetKind kind = 0; is_dataset && kind < SAFEGUARD_DATASET_N_TABLES; kind++)
     check_dataset_table (rows->history, kind, source);
   mark_expected_rows (rows->history, source);
+  if (rows->has_mixed_dates)
+    safeguard_source_reject (source, "dates-changed",
+                             "some tables have the day first, and others have the month first");
   if (rows->lost_zeros != NULL)
     safeguard_hold_reasons_add (source->faults, "ids-changed", "%.*s",
                                 (int)strlen (rows->lost_zeros) - 1, rows->lost_zeros);

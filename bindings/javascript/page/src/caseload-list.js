@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
-import {button, element} from './elements.js';
+import {element} from './elements.js';
+import {laterSaver} from './caseload-save.js';
 import {dayInWords} from './days.js';
-import {count, longTable, saveSheet} from './long-table.js';
+import {count, longTable} from './long-table.js';
+import {saveFile} from './record.js';
 
 /** @typedef {import('./caseload-rows.js').Row} Row */
 
@@ -22,17 +24,36 @@ export function holdersOf(rows) {
 /** @param {(string | null)[]} texts */
 const different = texts => [...new Set(texts.flatMap(text => text ?? []))].sort((a, b) => a.localeCompare(b, 'en-GB'));
 
-/** @param {string} name @param {Row[]} rows */
-export const saveRows = (name, rows) => saveSheet(name, [['Child’s ID', 'What', 'Due', 'Days late', 'Team', 'Worker'],
-  ...rows.map(row => [row.child, row.what, row.due, String(row.daysLate ?? ''), row.team ?? '', row.worker ?? ''])]);
+/**
+ * Saves the library's CSV file for a list, and returns what to say about it.
+ * @param {string} name
+ * @param {string} csv
+ */
+export function saveList(name, csv) {
+  saveFile(name, `\uFEFF${csv}`, 'text/csv');
+  return 'The list contains information about children. Keep it secure.';
+}
+
+/**
+ * Keeps the lines for the chosen rows. The headings, and any line about unchecked work, come before all the rows.
+ * @param {string} csv
+ * @param {Row[]} all
+ * @param {Set<Row>} chosen
+ */
+function filterLines(csv, all, chosen) {
+  const lines = csv.split('\r\n').slice(0, -1);
+  const first = lines.length - all.length;
+  return lines.filter((_, place) => place < first || chosen.has(all[place - first])).map(line => `${line}\r\n`).join('');
+}
 
 /**
  * The children by what is overdue or due soon, to be narrowed down.
  * @param {Row[]} overdue
  * @param {Row[]} soon
  * @param {string} date of the position, for the names of saved files
+ * @param {(options: object) => Promise<any>} again asks about the same files and date, with more options
  */
-export function overdueList(overdue, soon, date) {
+export function overdueList(overdue, soon, date, again) {
   const rows = [...overdue, ...soon];
   const holders = holdersOf(rows);
   const teams = different(rows.map(row => row.team));
@@ -53,7 +74,17 @@ export function overdueList(overdue, soon, date) {
     spellcheck: 'false', input: () => fill()});
 
   const narrowed = element('p', {class: 'govuk-body sg-onlyprint'});
+  const said = element('p', {class: 'govuk-body sg-screen', role: 'status'});
   let chosen = overdue;
+
+  // The filters can change while the library makes the file.
+  const prepare = async () => {
+    const isSoon = show.value === 'soon';
+    const wanted = new Set(chosen);
+    const answer = await again({csv: isSoon ? 'due_soon' : 'overdue'});
+    return answer && {name: `${isSoon ? 'due-soon' : 'overdue-filtered'}-${date}.csv`,
+      csv: filterLines(answer.csv, isSoon ? soon : overdue, wanted)};
+  };
 
   const fill = () => {
     const isSoon = show.value === 'soon';
@@ -81,7 +112,8 @@ export function overdueList(overdue, soon, date) {
         element('div', {class: 'govuk-form-group'}, element('label', {class: 'govuk-label', for: 'find'}, 'Search by child’s ID'), find)),
       narrowed, table.node,
       element('div', {class: 'sg-buttons sg-screen'},
-        button('Save the filtered list', () => saveRows(`${show.value === 'soon' ? 'due-soon' : 'overdue-filtered'}-${date}.csv`, chosen)))),
+        laterSaver('Save the filtered list', said, prepare, ({name, csv}) => saveList(name, csv))),
+      said),
     /** @param {'' | 'soon'} which */
     choose(which) {
       show.value = which;

@@ -3,7 +3,7 @@ import {element, paragraph, button, details} from './elements.js';
 import {dayInWords, londonTime} from './days.js';
 import {rowsOf} from './caseload-rows.js';
 import {faultList, leftOut} from './caseload-faults.js';
-import {overdueList, saveRows} from './caseload-list.js';
+import {overdueList, saveList} from './caseload-list.js';
 import {measures} from './caseload-measures.js';
 import {laterSaver} from './caseload-save.js';
 import {trend} from './caseload-trend.js';
@@ -136,7 +136,7 @@ function headline(answer, things, children) {
 export function result(answer, acts) {
   const {overdue, soon} = rowsOf(answer);
   const children = new Set(overdue.map(row => row.child)).size;
-  const list = overdue.length + soon.length > 0 ? overdueList(overdue, soon, answer.to) : null;
+  const list = overdue.length + soon.length > 0 ? overdueList(overdue, soon, answer.to, acts.again) : null;
   const said = element('p', {class: 'govuk-body sg-screen', role: 'status'});
   return element('div', {},
     element('h1', {class: 'govuk-heading-l', tabindex: -1}, headline(answer, overdue.length, children)),
@@ -154,7 +154,8 @@ export function result(answer, acts) {
       {before: () => list?.choose('soon')}),
     big(answer.faults, answer.faults === 1 ? 'data error' : 'data errors', 'faults')),
     element('div', {class: 'sg-buttons sg-screen'},
-      overdue.length > 0 ? button('Save the overdue list', () => saveRows(`overdue-${answer.to}.csv`, overdue), true) : null,
+      overdue.length > 0 ? laterSaver('Save the overdue list', said, () => acts.again({csv: 'overdue'}),
+        ({csv}) => saveList(`overdue-${answer.to}.csv`, csv), true) : null,
       laterSaver('Save the full workbook', said, () => acts.again({workbook: true}), saveFullWorkbook),
       button('Print', () => window.print()), button('Close these files', acts.close)),
     said,

@@ -7,8 +7,9 @@ import {button} from './elements.js';
  * @param {HTMLElement} status shows the progress
  * @param {() => Promise<any>} ask gives the library's answer, or null if there is none
  * @param {(answer: any) => string} save saves the file, and returns what to say about it
+ * @param {boolean} [isMain] whether it is the main action on the screen
  */
-export function laterSaver(label, status, ask, save) {
+export function laterSaver(label, status, ask, save, isMain = false) {
   let isPreparing = false;
   return button(label, async () => {
     if (isPreparing)
@@ -19,5 +20,5 @@ export function laterSaver(label, status, ask, save) {
       isPreparing = false;
     });
     status.replaceChildren(answer ? save(answer) : 'The file was not saved.');
-  });
+  }, isMain);
 }

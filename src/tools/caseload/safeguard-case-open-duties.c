@@ -1,0 +1,205 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Takes a caseload's open duties from the records that a sync would make from the same tables. */
+#include "safeguard-case-open-duties-private.h"
+
+#include <string.h>
+
+#include "area/safeguard-area-private.h"
+#include "area/safeguard-area-record-private.h"
+#include "safeguard-case-concerns-private.h"
+#include "safeguard-case-history-private.h"
+#include "safeguard-export-sync-private.h"
+#include "safeguard-list-private.h"
+
+#define DUTY(name) SAFEGUARD_CASE_DUTY_##name
+#define HELD(name) (1u << SAFEGUARD_EPISODE_##name)
+
+typedef struct
+{
+  SafeguardCaseload *caseload;
+  SafeguardArea *area;
+  SafeguardSource source;
+  SafeguardDayNumber reach[SAFEGUARD_CASE_DUTY_N];
+} Reader;
+
+static void
+clear_reader (Reader *self)
+{
+  g_clear_object (&self->area);
+  safeguard_source_clear (&self->source);
+}
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Reader, clear_reader)
+
+static gboolean
+has_only_tables (const SafeguardCaseRows *rows)
+{
+  for (guint i = 0; i < rows->files->len; i++)
+    {
+      const SafeguardCaseFile *file = rows->files->pdata[i];
+
+      if (file->source != SAFEGUARD_CASE_SOURCE_SSD && file->end_row > file->first_row)
+        return FALSE;
+    }
+
+  return rows->history != NULL && rows->concerns == NULL;
+}
+
+/* Unlike a sync, a caseload can be given only a few of the tables. */
+static gboolean
+can_check (const SafeguardCaseRows *rows, SafeguardCaseLimit limit)
+{
+  static const guint32 needs[SAFEGUARD_CASE_DUTY_N] = {
+      [DUTY (ASSESSMENT)] = HELD (REFERRAL) | HELD (ASSESSMENT),
+      [DUTY (CONFERENCE)] = HELD (REFERRAL),
+      [DUTY (PLAN_REVIEW)] = HELD (PLAN_REVIEW),
+      [DUTY (CARE_REVIEW)] = HELD (CARE_REVIEW),
+      [DUTY (CARE_VISIT)] = HELD (CARE_VISIT),
+      [DUTY (PLAN_VISIT)] = HELD (PLAN_VISIT),
+      [DUTY (NEED_VISIT)] = HELD (NEED_VISIT),
+  };
+  SafeguardCaseDutyKind kind = safeguard_case_limit_get_duty (limit);
+
+  return (rows->history->held_kinds & needs[kind]) == needs[kind]
+         && (kind != DUTY (ASSESSMENT)
+             || safeguard_case_rows_has_fields_for (rows, SAFEGUARD_CASE_KNOWS_COMPLETIONS))
+         && (kind != DUTY (CONFERENCE)
+             || safeguard_case_rows_has_fields_for (rows, SAFEGUARD_CASE_KNOWS_CONFERENCES));
+}
+
+/* Adds the child's open tasks to @tasks. */
+static void
+evaluate (Reader *self, SafeguardSourceRecord *given, guint32 child, GArray *tasks)
+{
+  SafeguardCaseRows *rows = self->caseload->rows;
+  g_autoptr (SafeguardAreaRecord) record
+      = safeguard_source_make_record (&self->source, given, self->area, NULL);
+  g_autoptr (SafeguardResult) result
+      = record != NULL ? safeguard_area_record_evaluate_now (
+                             record, safeguard_area_get_now (self->area), G_MAXINT64, NULL)
+                       : NULL;
+  g_autoptr (SafeguardDocument) doubts
+      = given->may_be_due != NULL
+            ? safeguard_document_read_record ("doubts", given->may_be_due,
+                                              strlen (given->may_be_due), NULL)
+            : NULL;
+  static const SafeguardCaseFrame no_dates;
+
+  /* An error could quote the rows, so the child's work is only counted as not known. */
+  if (result == NULL)
+    rows->n_doubted++;
+  else
+    rows->n_doubted += safeguard_case_list_open_duties (
+        result, doubts != NULL ? safeguard_document_get_root (doubts) : NULL, child, tasks);
+  /* Other periods share the teams of the caseload that read the files. */
+  if (self->caseload->reader == NULL)
+    safeguard_case_rows_take_holder (rows, given->id, &no_dates, given->team,
+                                     given->worker != NULL ? given->worker : "");
+}
+
+/* Gives @duty the dates of a task of its kind, which it removes. Returns FALSE if there is none. */
+static gboolean
+take_task (GArray *tasks, SafeguardCaseDuty *duty)
+{
+  for (guint i = 0; i < tasks->len; i++)
+    {
+      const SafeguardCaseDuty *task = &g_array_index (tasks, SafeguardCaseDuty, i);
+
+      if (task->kind != safeguard_case_limit_get_duty (duty->limit))
+        continue;
+      if (task->due != duty->due)
+        {
+          duty->from = task->from;
+          duty->due = task->due;
+          duty->limit = task->limit;
+          duty->state = duty->otherwise = task->state;
+        }
+      g_array_remove_index (tasks, i);
+      return TRUE;
+    }
+
+  return FALSE;
+}
+
+/* Without the date of the export, work that fell due after the files end is not known. */
+static void
+remove_unchecked (const Reader *self, GArray *tasks)
+{
+  for (guint i = tasks->len; i-- > 0;)
+    {
+      const SafeguardCaseDuty *task = &g_array_index (tasks, SafeguardCaseDuty, i);
+
+      if (!can_check (self->caseload->rows, task->limit)
+          || (self->reach[task->kind] != 0 && task->due >= self->reach[task->kind]))
+        g_array_remove_index (tasks, i);
+    }
+}
+
+static void
+replace_duties (Reader *self)
+{
+  const SafeguardCaseRows *rows = self->caseload->rows;
+  g_autoptr (GArray) before = self->caseload->duties;
+  g_autoptr (GArray) tasks = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseDuty));
+  GArray *after = g_array_sized_new (FALSE, FALSE, sizeof (SafeguardCaseDuty), before->len);
+  guint next = 0;
+
+  for (guint32 child = 0; child < rows->ids->len; child++)
+    {
+      SafeguardSourceRecord *given
+          = g_hash_table_lookup (self->source.by_id, rows->ids->pdata[child]);
+
+      g_array_set_size (tasks, 0);
+      if (given != NULL)
+        evaluate (self, given, child, tasks);
+      remove_unchecked (self, tasks);
+      for (; next < before->len && g_array_index (before, SafeguardCaseDuty, next).child == child;
+           next++)
+        {
+          SafeguardCaseDuty duty = g_array_index (before, SafeguardCaseDuty, next);
+
+          if (!safeguard_case_duty_is_open (&duty) || !can_check (rows, duty.limit)
+              || take_task (tasks, &duty))
+            g_array_append_val (after, duty);
+        }
+      g_array_append_vals (after, tasks->data, tasks->len);
+    }
+  self->caseload->duties = after;
+}
+
+gboolean
+safeguard_caseload_take_open_duties (SafeguardCaseload *self,
+                                     SafeguardCatalogue *catalogue,
+                                     const char *area,
+                                     GError **error)
+{
+  self->rows->n_doubted = 0;
+  if (!has_only_tables (self->rows))
+    return TRUE;
+
+  SafeguardMoment day = safeguard_moment_from_day (self->year.to);
+  g_autoptr (SafeguardCatalogue) usable
+      = catalogue != NULL ? g_object_ref (catalogue) : safeguard_catalogue_new (NULL, error);
+  SafeguardArea *opened
+      = usable != NULL
+            ? safeguard_area_new (area != NULL ? area : "england", usable,
+                                  safeguard_moment_from_instant (safeguard_moment_end (&day)),
+                                  error)
+            : NULL;
+
+  if (opened == NULL)
+    return FALSE;
+
+  g_auto (Reader) reader = {self, opened};
+  SafeguardCaseRows then = *self->rows;
+
+  safeguard_source_init (&reader.source, SAFEGUARD_DATES_NOT_KNOWN);
+  reader.source.live_from = then.today = self->year.to;
+  then.history = safeguard_case_history_copy_until (self->rows->history, self->year.to);
+  safeguard_export_map_open_cases (&then, &reader.source);
+  safeguard_case_history_free (then.history);
+  safeguard_case_rows_find_reach (self->rows, self->year.to, self->rows->is_undated, reader.reach);
+  replace_duties (&reader);
+
+  return TRUE;
+}

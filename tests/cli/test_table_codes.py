@@ -1,0 +1,210 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""A council's own words in its tables, and the agreement of `sync` and `caseload` about open duties."""
+import csv
+import datetime
+import io
+import json
+import random
+import unittest
+
+from nights import NightTest
+
+TODAY = datetime.date(2026, 11, 9)
+COLUMNS = {
+    'person': 'pers dob death_date',
+    'contacts': 'cont contact_date contact_outcome_json',
+    'cin_episodes': 'cine referral_date referral_outcome_json referral_nfa close_date',
+    'cin_assessments': 'cina assessment_start_date assessment_auth_date',
+    'cin_plans': 'cinp cin_plan_start_date cin_plan_end_date',
+    's47_enquiry': 's47e s47_start_date s47_end_date s47_outcome_json',
+    'initial_cp_conference': 'icpc icpc_date',
+    'cp_plans': 'cppl cp_plan_start_date cp_plan_end_date',
+    'cla_episodes': 'clae cla_episode_start_date cla_episode_start_reason cla_episode_ceased_date '
+                    'cla_episode_ceased_reason entered_care_date',
+    'cla_reviews': 'clar cla_review_date cla_review_cancelled',
+    'cla_visits': 'clav cla_visit_date cla_visit_seen',
+    'cla_health': 'clah health_check_date health_check_type health_check_status',
+    'legal_status': 'lega legal_status_start_date legal_status_end_date legal_status',
+    'missing': 'miss missing_episode_start_date missing_episode_end_date missing_rhi_offered missing_rhi_accepted',
+    'involvements': 'invo involvement_start_date involvement_end_date professional_role_id professional_team',
+}
+DUTIES = {'assessment': 'assessment', 'initial-conference': 'conference', 'looked-after-visit': 'looked-after-visit',
+          'looked-after-first-visit': 'looked-after-visit', 'looked-after-later-review': 'looked-after-review',
+          'short-break-first-review': 'looked-after-review', 'short-break-visit': 'looked-after-visit'}
+
+
+class CouncilTest(NightTest):
+    """Each whole number in a row is a number of days ago."""
+
+    def setUp(self):
+        super().setUp()
+        self.rows = {name: [] for name in COLUMNS}
+        self.date_format = '%Y-%m-%d'
+        (self.folder / 'tables').mkdir()
+        self.look_after('well-run')
+        self.add('s47_enquiry', 'well-run', 440, 435, 'ICPC')
+        self.add('initial_cp_conference', 'well-run', 430)
+        self.add('cp_plans', 'well-run', 430, 400)
+
+    def make_command(self, *options, at=TODAY):
+        return ('sync', 'tables', 'cases', '--area', 'leeds', '--at', f'{TODAY}T02:00', '--live-from', str(TODAY),
+                *options)
+
+    def add(self, table, child, *cells):
+        self.rows[table].append([child, *cells])
+
+    def refer(self, child, day, assessed=True, role='CW'):
+        self.add('person', child, 3700, '')
+        self.add('cin_episodes', child, day, '{"SINGLE_ASSESSMENT_FLAG": "Y"}', 'N', '')
+        self.add('cin_assessments', child, day, day - 20 if assessed else '')
+        self.add('involvements', child, day, '', role, 'North')
+
+    def look_after(self, child, visit=9, review=60, health=(380, 30), episodes=((400, 'S', '', ''),)):
+        self.refer(child, 450)
+        self.add('legal_status', child, 400, '', 'C2 - Full care order')
+        for episode in episodes:
+            self.add('cla_episodes', child, *episode, 400)
+        for day in {385, 300, review}:
+            self.add('cla_reviews', child, day, 'N')
+        for day in (398, visit):
+            self.add('cla_visits', child, day, 'a) Yes')
+        for day in health:
+            self.add('cla_health', child, day, 'Health assessment', 'Completed')
+
+    def write(self):
+        for name, rows in self.rows.items():
+            prefix, *columns = COLUMNS[name].split()
+            text = io.StringIO()
+            csv.writer(text).writerows([
+                [f'{prefix}_{column}' for column in ('person_id', *columns)],
+                *([(TODAY - datetime.timedelta(cell)).strftime(self.date_format) if isinstance(cell, int) else cell
+                   for cell in row] for row in rows)])
+            self.file(f'tables/ssd_{name}.csv', text.getvalue())
+
+    def load(self, *options):
+        self.write()
+        return json.loads(self.run_command(*self.make_command('--json', *options))[1])
+
+    def read_list(self):
+        out = self.run_command('show', 'cases', '--at', f'{TODAY}T08:00', '--csv')[1]
+        return [(row['Record'], row['Checklist id'].split('@')[0], row['Status'], row['Due'])
+                for row in csv.DictReader(io.StringIO(out.lstrip('\ufeff')))]
+
+    def list_steps(self, child):
+        return {step for record, step, _, _ in self.read_list() if record == child}
+
+    def list_doubts(self, child):
+        stored = json.loads((self.folder / 'cases' / f'{child}.json').read_text())
+        return {step for doubt in stored.get('x-may-be-due', []) for step in doubt['steps']}
+
+    def read_overdue(self):
+        out = self.run_command('caseload', *(f'tables/ssd_{name}.csv' for name in COLUMNS), '--area', 'leeds',
+                               '--year', str(TODAY), '--children')[1]
+        return {(child['child'], duty['duty'], duty['due']) for child in map(json.loads, out.splitlines())
+                for duty in child['duties'] if duty['state'] == 'overdue'}
+
+
+class CodesTest(CouncilTest):
+    def test_from_unknown_codes_to_a_clean_report(self):
+        self.refer('A', 80)
+        self.add('s47_enquiry', 'A', 40, 35, 'Initial CPC')
+        self.refer('B', 80, role='Ottoline Vasquez')
+        report = self.load('--draft-codes', 'draft.csv')
+        self.assertEqual(sorted(query['place'] for query in report['queries']),
+                         ['invo_professional_role_id', 's47e_s47_outcome_json'])
+        self.assertNotIn('Ottoline', json.dumps(report))
+        self.assertEqual(self.list_doubts('A'), {'initial-conference'})
+        self.assertEqual(self.read_overdue(), set())
+
+        draft = list(csv.DictReader(io.StringIO((self.folder / 'draft.csv').read_text('utf-8-sig'))))
+        answers = {'Initial CPC': 'Conference', 'Ottoline Vasquez': 'worker'}
+        self.file('tables/safeguard-codes.csv', 'Column;Value;Means;Code\n' + ''.join(
+            f"{row['column']};changed by a spreadsheet;{answers[row['value']]};{row['code']}\n" for row in draft))
+        self.assertEqual(self.load('--draft-codes', 'second.csv')['queries'], [])
+        self.assertEqual(self.list_doubts('A'), set())
+        self.assertEqual([duty[:2] for duty in self.read_overdue()], [('A', 'conference')])
+        self.assertEqual(len((self.folder / 'second.csv').read_text().splitlines()), 3)
+
+    def test_draft_replaces_no_file(self):
+        self.write()
+        self.file('draft.csv', 'mine')
+        self.assertEqual(self.run_command(*self.make_command('--draft-codes', 'draft.csv'))[0], 2)
+        self.assertEqual((self.folder / 'draft.csv').read_text(), 'mine')
+
+    def test_bad_lines_are_named_and_the_rest_are_used(self):
+        self.refer('A', 80, role='Key')
+        self.file('tables/safeguard-codes.csv', 'column,value,means\nlega_legal_status,Respite,V9\n'
+                  'no_such_column,x,other\ninvo_professional_role_id,KEY,worker\n')
+        self.assertEqual([query['place'] for query in self.load()['queries']],
+                         ['safeguard-codes.csv, line 2', 'safeguard-codes.csv, line 3'])
+
+    def test_part_of_a_value_ends_nothing(self):
+        for child, day in (('recent', 30), ('old', 375)):
+            self.look_after(child, health=[390])
+            self.add('cla_health', child, day, 'Speech assessment', 'Completed')
+        self.load()
+        self.assertIn('review-health-assessment', self.list_steps('recent') & self.list_doubts('recent'))
+        self.assertIn('review-health-assessment', self.list_steps('old') - self.list_doubts('old'))
+
+    def test_comments_are_not_outcomes(self):
+        self.refer('A', 80)
+        self.add('s47_enquiry', 'A', 40, 35, '{"MONITOR_FLAG": "Y", "COMMENTS": "not "CP_CONFERENCE_FLAG": "Y""}')
+        self.load()
+        self.assertNotIn('initial-conference', self.list_steps('A'))
+
+    def test_contacts_that_never_have_an_outcome(self):
+        for number in range(10):
+            self.add('contacts', f'C{number}', 5, '')
+        self.load()
+        self.assertEqual(self.list_steps('C1'), set())
+
+
+class DatesTest(CouncilTest):
+    def test_small_table_follows_the_month_first(self):
+        self.date_format = '%m/%d/%Y'
+        self.add('missing', 'well-run', 2, '', '', '')
+        self.load()
+        self.assertIn('missing-2026-11-07', self.read_rows('well-run'))
+
+    def test_two_orders_are_not_synced(self):
+        self.date_format = '%m/%d/%Y'
+        self.add('missing', 'well-run', '25/10/2026', '', '', '')
+        self.assertEqual([reason['why'] for reason in self.load()['held']], ['dates-changed'])
+
+    def test_date_before_birth_ends_nothing(self):
+        self.add('missing', 'well-run', 2, '01/01/00', '', '')
+        self.load()
+        self.assertIn('report-missing', self.list_steps('well-run'))
+
+
+class AgreementTest(CouncilTest):
+    def test_both_commands_find_the_planted_lateness(self):
+        chance, planted = random.Random(1), set()
+        for number in range(3):
+            late = chance.randrange(20)
+            self.refer(f'assessment{number}', 90 + late, assessed=False)
+            self.refer(f'enquiry{number}', 80)
+            self.add('s47_enquiry', f'enquiry{number}', 40 + late, 35, '{"OUTCOME_CP_CONFERENCE_FLAG": "Y"}')
+            self.look_after(f'visit{number}', visit=50 + late)
+            self.look_after(f'order{number}', review=200 + late, episodes=[(400, 'S', 13, ''), (12, 'L', '', '')])
+            self.look_after(f'move{number}', visit=35, episodes=[(400, 'S', 9 + late, 'X1'), (9 + late, 'P', '', '')])
+            breaks = f'breaks{number}'
+            self.refer(breaks, 300)
+            self.add('legal_status', breaks, 200 + late, '', 'V3')
+            for day in range(200 + late, 5, -30):
+                self.add('cla_episodes', breaks, day, 'S', day - 2, 'E4A', day)
+                self.add('cla_visits', breaks, day - 1, 'Y')
+            planted |= {(f'assessment{number}', 'assessment'), (f'enquiry{number}', 'conference'),
+                        (f'visit{number}', 'looked-after-visit'), (f'order{number}', 'looked-after-review'),
+                        (f'move{number}', 'looked-after-visit'), (breaks, 'looked-after-review')}
+        for rows in self.rows.values():
+            chance.shuffle(rows)
+        self.load()
+        listed = {(child, DUTIES[step], due) for child, step, status, due in self.read_list()
+                  if status == 'overdue' and step in DUTIES}
+        self.assertEqual(self.read_overdue(), listed)
+        self.assertEqual({duty[:2] for duty in listed}, planted)
+
+
+if __name__ == '__main__':
+    unittest.main()
