@@ -1059,8 +1059,13 @@ write_chair (SafeguardGovernance *self, const char *said, SafeguardJson *builder
   const SafeguardBody *group = safeguard_near_chaired_group (self, said);
   const char *chair = safeguard_who_find_chair (self, group);
   Who who = look_up (self, chair != NULL ? chair : group->id);
+  g_autofree char *matched
+      = safeguard_near_office (self, said) != NULL
+            ? safeguard_phrase_fill ("who-matched", "name", name_of (self, who.id), (char *)NULL)
+            : NULL;
 
   who.answer = answer;
+  who.matched = matched;
   write_who (&who, builder);
 
   return TRUE;
