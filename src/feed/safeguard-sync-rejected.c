@@ -65,6 +65,54 @@ find_date (const SafeguardSync *sync, const SafeguardSyncRow *row, gboolean may_
           : sync->now.day);
 }
 
+/* --- a "yes" that only a rejected row had */
+
+gboolean
+safeguard_sync_is_blanked_fact (const SafeguardSync *self,
+                                const SafeguardSyncRow *row,
+                                const SafeguardNode *old)
+{
+  const SafeguardFields *form
+      = safeguard_row_types_find (&self->types, SAFEGUARD_EVENT_FACTS)->fields;
+  const SafeguardField *fact = form != NULL ? safeguard_fields_find (form, old->key) : NULL;
+
+  if (fact == NULL || fact->type != SAFEGUARD_FIELD_ANSWER || read_answer (old) != 1
+      || safeguard_sync_row_is_erased (row, old->key))
+    return FALSE;
+
+  /* This fact may have been stored in place of any answer that could not be read. */
+  gboolean is_guess = g_str_equal (old->key, get_rule ("unread-answer")->text)
+                      && (row->logged->accepted == NULL
+                          || safeguard_event_peek_field (row->logged->accepted, old->key) == NULL);
+
+  SAFEGUARD_NODE_FOREACH (value, row->fields)
+    {
+      g_autofree char *name = safeguard_name_to_id (value->key);
+      const SafeguardField *given = safeguard_fields_find (form, name);
+
+      if (given == fact || (is_guess && given != NULL && given->type == SAFEGUARD_FIELD_ANSWER))
+        return FALSE;
+    }
+
+  return TRUE;
+}
+
+SafeguardEvent *
+safeguard_sync_find_blanked_facts (const SafeguardSync *self, const SafeguardSyncRow *row)
+{
+  const SafeguardFeedMark *mark = safeguard_sync_row_peek_mark (row);
+
+  if (mark == NULL || mark->rejected == NULL || mark->is_earlier || self->trusts_endings
+      || self->accepts_all || g_hash_table_contains (self->accepted, row->id)
+      || !safeguard_event_is_of_type (row->logged->version, SAFEGUARD_EVENT_FACTS))
+    return NULL;
+  SAFEGUARD_NODE_FOREACH (old, safeguard_event_peek_payload (row->logged->version, NULL))
+    if (safeguard_sync_is_blanked_fact (self, row, old))
+      return row->logged->version;
+
+  return NULL;
+}
+
 /* --- reading the news */
 
 static const SafeguardField *
@@ -297,6 +345,13 @@ read_news (const SafeguardSync *sync, const SafeguardSyncRow *row)
     read_value (&self, value);
   if (stand_in->has_danger)
     add_fact (&self, get_rule ("danger")->text);
+
+  SafeguardEvent *blanked = safeguard_sync_find_blanked_facts (sync, row);
+
+  SAFEGUARD_NODE_FOREACH (old,
+                          blanked != NULL ? safeguard_event_peek_payload (blanked, NULL) : NULL)
+    if (safeguard_sync_is_blanked_fact (sync, row, old))
+      add_fact (&self, old->key);
   stand_in->news = make_event (&self);
   stand_in->has_death = self.has_death;
   stand_in->has_doubt = self.has_doubt;

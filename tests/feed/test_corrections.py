@@ -58,6 +58,28 @@ class Corrections(unittest.TestCase):
         feed = Feed(PLAN, '1 facts neglect', not_held=NOT_HELD).send(PLAN, '1 facts young-carer=no')
         self.assertEqual((feed.having('blanked'), 'decide-on-harm' in feed.work), ({'r9'}, True))
 
+    def test_a_yes_that_only_a_rejected_row_had_waits_when_it_is_blanked(self):
+        for rejected, blanked, why in (('facts immediate-danger age=old', 'facts age=8', 'blanked'),
+                                       ('facts immediate-danger age=old', 'facts age=older', 'rejected'),
+                                       ('child-seen immediate-danger neglect', 'child-seen', 'rejected')):
+            with self.subTest(blanked):
+                feed = Feed(PLAN, f'1 {rejected}')
+                self.assertEqual((feed.having('rejected'), feed.danger), ({'r9'}, True))
+                revision = feed.send(PLAN, f'1 {blanked}').record.revision
+                self.assertEqual((feed.having(why), feed.danger), ({'r9'}, True))
+                self.assertEqual((feed.send(PLAN, f'1 {blanked}').record.revision, feed.danger), (revision, True))
+                self.assertFalse(feed.send(PLAN, f'1 {blanked}', accept=['r9']).danger)
+                self.assertFalse(feed.send(PLAN, f'1 {blanked}').danger)
+
+    def test_a_rejected_row_that_is_answered_or_split_needs_nobody(self):
+        for rejected, corrected in (('facts immediate-danger age=old', 'facts immediate-danger=no'),
+                                    ('facts neglect=perhaps-so', 'facts neglect=no'),
+                                    ('child-seen immediate-danger', 'child-seen ; 1 facts immediate-danger')):
+            with self.subTest(corrected):
+                feed = Feed(PLAN, f'1 {rejected}').send(PLAN, f'1 {corrected}')
+                self.assertEqual((feed.having('rejected') | feed.having('to-decide'), feed.work),
+                                 (set(), Feed(PLAN, f'1 {corrected}').work))
+
     def test_an_answer_that_ends_a_decision_on_harm_is_reported(self):
         for answer in 'no', 'unknown':
             feed = Feed(PLAN, '1 facts neglect', not_held=NOT_HELD).send(PLAN, f'1 facts neglect={answer}')
