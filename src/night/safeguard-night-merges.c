@@ -4,6 +4,7 @@
  */
 #include "safeguard-night-internal.h"
 
+#include "casework/safeguard-casework-private.h"
 #include "safeguard-event-fields-private.h"
 
 typedef struct
@@ -11,7 +12,9 @@ typedef struct
   SafeguardPlannedRecord *record;
   GPtrArray *births; /* its dates of birth, actual and expected */
   GHashTable *days;  /* from the id of each of its rows to the date */
+  const SafeguardNight *night;
   guint n_rows;
+  gboolean has_old_row;                 /* one of those that another child must gain */
   const SafeguardPlannedRecord *gainer; /* the last child to gain one of them */
   guint n_gained;                       /* by that child */
   guint n_matches;                      /* the children who gained them all */
@@ -88,6 +91,25 @@ list_births (const SafeguardFeedLog *log)
   return dates;
 }
 
+/* Twins share their birth and their referral, which can be typed for one of them some days later.
+ * So a merge needs a row that is too old for that, or a case that only the @other child has had. */
+static gboolean
+may_be_twin (const Deleted *deleted, const SafeguardFeedLog *other)
+{
+  /* A child whom a file omits keeps their work in any case. */
+  if (!deleted->night->source.is_mapped || deleted->has_old_row)
+    return FALSE;
+  SAFEGUARD_FEED_LOG_FOREACH_CURRENT (row, other)
+  {
+    if (!g_hash_table_contains (deleted->days, row->id)
+        && safeguard_node_list_has (safeguard_night_get_rule ("merged-events"),
+                                    safeguard_event_get_event_type (row->version)))
+      return FALSE;
+  }
+
+  return TRUE;
+}
+
 /* Many children are referred on one date. So @record must also share a date of birth, and have
  * every row that protects the deleted child. */
 static gboolean
@@ -98,6 +120,8 @@ is_same_child (const Deleted *deleted, SafeguardAreaRecord *record)
   if (deleted->record->protecting == NULL)
     return FALSE;
   safeguard_feed_log_init (&log, SAFEGUARD_RECORD (record)->events);
+  if (may_be_twin (deleted, &log))
+    return FALSE;
   for (char **id = deleted->record->protecting; *id != NULL; id++)
     {
       const SafeguardLoggedRow *row = g_hash_table_lookup (log.by_id, *id);
@@ -128,8 +152,9 @@ safeguard_merges_add_deleted (SafeguardMerges *self,
 
   if (rows->len == 0)
     g_ptr_array_extend_and_steal (rows, list_merged_rows (night, log, "merged-alone"));
-  *deleted = (Deleted){record, list_births (log),
-                       g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL), rows->len};
+  *deleted
+      = (Deleted){record, list_births (log),
+                  g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL), night, rows->len};
   SAFEGUARD_FEED_LOG_FOREACH_CURRENT (row, log)
   {
     g_hash_table_insert (deleted->days, g_strdup (row->id),
@@ -139,7 +164,10 @@ safeguard_merges_add_deleted (SafeguardMerges *self,
   for (guint i = 0; i < rows->len; i++)
     {
       GPtrArray *owners = g_hash_table_lookup (self->by_row, rows->pdata[i]);
+      SafeguardDayNumber day
+          = GPOINTER_TO_UINT (g_hash_table_lookup (deleted->days, rows->pdata[i]));
 
+      deleted->has_old_row |= day + safeguard_feed_get_recent_days () < night->now.day;
       if (owners == NULL)
         g_hash_table_insert (self->by_row, g_strdup (rows->pdata[i]), owners = g_ptr_array_new ());
       g_ptr_array_add (owners, deleted);
