@@ -650,10 +650,32 @@ is_inner_row (Reader *self, const SafeguardExtract *lines, const SafeguardExtrac
          && is_date (line, table->columns[AT]) && find_type (self, line)->is_known;
 }
 
+/* Whether the first @n_lines of @row could be a whole row, if its quotation mark is only text. They
+ * would need a delimiter for each column after the note. */
+static gboolean
+could_end_within (const Reader *self, const SafeguardExtractRow *row, guint n_lines)
+{
+  guint n_cells = 0;
+
+  while (n_cells < row->n_held && strchr (row->held[n_cells], '\n') == NULL)
+    n_cells++;
+  if (self->table.n_short > 0 || row->fault != NULL || n_cells == row->n_held)
+    return TRUE;
+  for (const char *c = row->held[n_cells++]; n_lines > 0; c++)
+    {
+      if (*c == '\0')
+        return TRUE;
+      n_lines -= *c == '\n';
+      n_cells += strchr (",;|\t", *c) != NULL;
+    }
+
+  return n_cells >= self->table.names->len;
+}
+
 /* A note that opens a quotation mark, and does not close it, takes in the lines below. It ends
  * in the middle of another row, but a correctly quoted note ends with its own words. */
-static gboolean
-has_swallowed_row (Reader *self, const SafeguardExtractRow *row)
+static guint
+count_swallowed_rows (Reader *self, const SafeguardExtractRow *row)
 {
   g_autoptr (SafeguardExtract) below
       = row->n_lines > 1 ? safeguard_extract_read_below (self->extract, row) : NULL;
@@ -662,12 +684,19 @@ has_swallowed_row (Reader *self, const SafeguardExtractRow *row)
   const SafeguardExtractRow *last = n > 0 ? safeguard_extract_get_row (below, n - 1) : NULL;
 
   if (last == NULL || (last->fault == NULL && !is_date (last, self->table.columns[AT])))
-    return FALSE;
-  for (guint i = 0; i < n; i++)
-    if (is_inner_row (self, below, safeguard_extract_get_row (below, i)))
-      return TRUE;
+    return 0;
 
-  return FALSE;
+  guint n_rows = 0;
+
+  for (guint i = 0; i < n; i++)
+    {
+      const SafeguardExtractRow *line = safeguard_extract_get_row (below, i);
+
+      n_rows += is_inner_row (self, below, line)
+                && (n_rows > 0 || could_end_within (self, row, line->line));
+    }
+
+  return n_rows;
 }
 
 /* Each of those lines is searched for danger under its own headings. */
@@ -710,7 +739,7 @@ add_row (Reader *self, const SafeguardExtractRow *row, gboolean is_last)
   const EventType *type = find_type (self, row);
   g_autofree char *id = read_id (self, row, RECORD);
   guint n_ambiguous = self->cells.n_ambiguous;
-  gboolean has_swallowed = has_swallowed_row (self, row);
+  guint n_swallowed = count_swallowed_rows (self, row);
   guint split = find_split (self, row, type), n_rows = self->whole->n_rows;
 
   table->n_lines++;
@@ -722,7 +751,10 @@ add_row (Reader *self, const SafeguardExtractRow *row, gboolean is_last)
     }
   else if (row->fault != NULL)
     add_stray (self, row, row->fault);
-  else if (has_swallowed)
+  /* A correct note that ends with a copy of a row has the same bytes, so the night goes on. */
+  else if (n_swallowed == 1)
+    add_stray (self, row, "its quotation marks take in a line that may be another row");
+  else if (n_swallowed > 1)
     {
       add_stray (self, row, "a quotation mark is not closed");
       safeguard_hold_reasons_add (self->source->faults, "unread",
@@ -755,7 +787,7 @@ add_row (Reader *self, const SafeguardExtractRow *row, gboolean is_last)
       table->n_short += row->n_fields < table->names->len;
       self->whole->n_rows++;
     }
-  if (has_swallowed)
+  if (n_swallowed > 0)
     add_swallowed_rows (self, row);
   table->may_continue
       = self->sheet == NULL && (self->whole->n_rows == n_rows || ends_in_note (self, row, type));
