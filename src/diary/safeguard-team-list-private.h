@@ -93,6 +93,8 @@ gboolean safeguard_item_needs_action (const SafeguardItemParts *item);
 GArray *safeguard_gone_work_list (SafeguardTeamCases *cases,
                                   SafeguardAreaRecord *record,
                                   SafeguardResult *result);
+/* Adds a line of kept work to each open case that has one of the @ids, unless it has that line. */
+void safeguard_gone_work_add_omitted (SafeguardTeamCases *cases, const GPtrArray *ids);
 
 /* --- safeguard-team-list.c */
 

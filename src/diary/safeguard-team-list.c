@@ -391,6 +391,7 @@ safeguard_team_list_new (SafeguardDueList *list, const SafeguardDueRecords *gath
 
   *self = (SafeguardTeamList){gathered, g_ptr_array_new_with_free_func (free_team),
                               g_ptr_array_new ()};
+  safeguard_gone_work_add_omitted (gathered->team_cases, gathered->unused.kept);
   for (guint i = 0; i < rows->len; i++)
     add_row (&grouping, rows->pdata[i]);
   for (guint i = 0; i < grouping.cases->all->len; i++)

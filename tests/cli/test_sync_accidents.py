@@ -61,6 +61,17 @@ class Tables(ListTest, TablesTest):
         self.assert_listed(TUESDAY)
         self.assertTrue(self.is_out_of_date(at='2026-11-11T08:00'))
 
+    def test_a_twin_whose_referral_is_typed_later_is_not_a_merge(self):
+        for twin in '001008', '001009':
+            self.add('person', f'{twin},2020-02-03,,')
+        self.add('cin_episodes', '68,001008,2026-11-06,Assessment,N,,,1')
+        self.load(at=TUESDAY)
+        self.delete('001008')
+        self.add('cin_episodes', '69,001009,2026-11-06,Assessment,N,,,1')
+        report = self.load(at='2026-11-11', status=1)
+        self.assertEqual((report['merged'], {one['record'] for one in report['problems']}), ([], {'001008'}))
+        self.assertEqual(self.read_rows('001008').keys(), self.read_rows('001009').keys())
+
     def test_a_blank_team_keeps_the_last_one(self):
         self.set('involvements', '74', 'professional_team', '')
         self.set('cin_episodes', '14', 'referral_team', '')
@@ -150,6 +161,21 @@ class File(ListTest):
         self.sync(join_lines(*ROWS), status=1)
         self.assertEqual([row['Record'] for row in self.list_due() if row['Status'] == 'danger'], ['c1'])
 
+    def test_the_team_is_told_of_a_child_whom_the_file_omits(self):
+        def list_kept():
+            return [(team['team'], one['record']) for team in self.show(DAY)['teams'] for one in team['gone']
+                    if one['is_kept']]
+
+        rows = [*ROWS, *(f'c{n},a,referral-received,2026-12-01,,,South' for n in range(3, 7))]
+        omitted = join_lines(HEAD, *rows[2:])
+        self.sync(join_lines(*rows))
+        self.sync(omitted, status=1)
+        self.assertEqual(list_kept(), [('North', 'c1')])
+        self.sync(join_lines(*rows))
+        self.assertEqual(list_kept(), [])
+        self.sync(omitted, '--accept', 'c1')
+        self.assertEqual(list_kept(), [])
+
     def test_first_loads_at_once_all_succeed(self):
         self.file('rows.csv', join_lines(HEAD, *(f'c{n},a,referral-received,2026-12-01,,,North' for n in range(60))))
         processes = [subprocess.Popen([PROGRAM, *self.make_command('--json')], cwd=self.folder, stdout=subprocess.PIPE)
@@ -181,11 +207,21 @@ class File(ListTest):
 
     def test_a_quoted_note_does_not_hold_the_night(self):
         for text in ('Dates:\nMonday, school, note, 2026-12-03, late, tired, quiet',
-                     'Dates:\nc1,z,child-seen,2026-12-03', 'Copied:\nc1,z,child-seen,2026-12-03,,,North\nAll well.'):
+                     'Dates:\nc1,z,child-seen,2026-12-03', 'Copied:\nc1,z,child-seen,2026-12-03,,,North\nAll well.',
+                     'Copied:\nc1,z,child-seen,2026-12-03,,,North'):
             with self.subTest(text):
                 self.sync(join_lines(*ROWS, f'c1,n,note,2026-12-07,"{text}",,North'))
                 self.assertEqual(self.read_rows('c1')['n']['text'], text)
                 shutil.rmtree(self.folder / 'cases')
+
+    def test_nor_does_one_that_may_have_taken_in_a_row_but_its_danger_is_shown(self):
+        self.sync(join_lines(*ROWS))
+        report = self.sync(join_lines(*ROWS, 'c1,n,note,2026-12-07,"Mum said,,North',
+                                      'c2,x,facts,2026-12-07,5 ft 2",yes,North',
+                                      'c2,y,child-seen,2026-12-07,,,North'), status=1)
+        self.assertEqual((report['held'], set(self.read_rows('c2'))), ([], {'b', 'y'}))
+        self.assertIn('line 5', report['in_danger'])
+        self.assertTrue(self.show(DAY)['incomplete'])
 
 
 if __name__ == '__main__':
