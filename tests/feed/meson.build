@@ -3,3 +3,5 @@ foreach name : ['copy', 'corrections', 'folder', 'gaps', 'history', 'not-held', 
   test('feed-' + name, python, args: files('test_' + name.underscorify() + '.py'), depends: libsafeguard, env: language_env,
     suite: ['languages', 'feed'], timeout: 120)
 endforeach
+test('feed-year', python, args: files('test_year.py'), depends: libsafeguard, env: language_env,
+  suite: ['languages', 'feed', 'extended'], timeout: 600)

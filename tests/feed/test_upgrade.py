@@ -1,9 +1,11 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Records that version 1.15 fed open whole, and their next sync gives them the present rules."""
+"""Records and folders that earlier versions fed open whole, and their next sync gives them the present rules."""
 import json
 import pathlib
+import tempfile
 import unittest
 
+import safeguard
 from feeding import PLAN, Feed, accepted, area
 
 LINES = pathlib.Path(__file__).with_name('fed-by-1.15.jsonl').read_text().splitlines()
@@ -48,6 +50,30 @@ class Upgrade(unittest.TestCase):
 
     def test_missing_rows_stay(self):
         self.assertEqual(len(upgrade('deleted and missing').having('to-decide')), 7)
+
+
+class Folders(unittest.TestCase):
+    """Each has its last export, and the work that 1.16 listed on that morning."""
+
+    def list_work(self, folder):
+        due = safeguard.Area.open('leeds', now='2026-11-10T08:00').list_due(folder)
+        self.assertFalse(due.out_of_date or due.incomplete)
+        return sorted([row['record'], str(row['checklist_id']), row['state'], str(row['due'])] for row in due)
+
+    def test_each_opens_whole_and_its_first_night_raises_no_flood(self):
+        lines = pathlib.Path(__file__).with_name('folders-fed-by-1.16.jsonl').read_text().splitlines()
+        for stored in map(json.loads, lines):
+            with self.subTest(stored['export']):
+                top = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+                for name, text in stored['files'].items():
+                    (top / name).parent.mkdir(parents=True, exist_ok=True)
+                    (top / name).write_text(text)
+                self.assertEqual(self.list_work(top / 'cases'), stored['work'])
+                report = safeguard.Area.open('leeds', now='2026-11-10T06:00').sync_folder(
+                    top / stored['export'], top / 'cases', kind='concern')
+                self.assertEqual([report[name] for name in ('held', 'problems', 'remade', 'created', 'retracted')],
+                                 [[], [], [], 0, 0])
+                self.assertEqual(self.list_work(top / 'cases'), stored['work'])
 
 
 if __name__ == '__main__':
