@@ -96,10 +96,8 @@ class Amended(unittest.TestCase):
     def test_a_dropped_column_that_would_end_danger_waits(self):
         for type in 'facts', 'fact':
             feed = Feed(PLAN, f'1 {type} neglect immediate-danger').send(PLAN, '1 facts neglect')
-            # The other type was rejected, so it has no stored answer to keep.
-            if type == 'facts':
-                self.assertEqual((feed.danger, feed.table['r9']), (True, ('to-decide', 'blanked')))
-                feed.send(PLAN, '1 facts neglect', accept=['r9'])
+            self.assertEqual((feed.danger, feed.table['r9']), (True, ('to-decide', 'blanked')))
+            feed.send(PLAN, '1 facts neglect', accept=['r9'])
             self.assertEqual((feed.danger, feed.table['r9']), (False, ('changed', 'danger-ended')))
             self.assertEqual(feed.send(PLAN, '1 facts neglect ; 0 child-seen').having('danger-ended'), set())
 
