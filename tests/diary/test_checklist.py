@@ -141,7 +141,7 @@ class Actions(unittest.TestCase):
             yield record, agreed, find_uid(record, '20270505')
 
     def test_a_lost_date_is_cancelled_after_many_other_actions(self):
-        for fields in None, {'action': 'B1'}, {'action': 'a1'}, {'due': ''}:
+        for fields in None, {'action': 'B1'}, {'action': 'a1'}:
             for record, agreed, uid in self.each_record():
                 if fields is None:
                     record.retract(agreed, 'Wrong record')
@@ -154,6 +154,20 @@ class Actions(unittest.TestCase):
                 events = calendar(record)
                 self.assertIsNone(events[uid])
                 self.assertEqual(list(events.values()).count('20270602'), 60)
+
+    def test_a_blank_cannot_remove_a_due_date(self):
+        for record, agreed, uid in self.each_record():
+            with self.assertRaises(safeguard.Error) as raised:
+                record.correct(agreed, 'Mistyped', {'due': ''})
+            self.assertEqual(raised.exception.code, 'wrong-value')
+            self.assertEqual(calendar(record)[uid], '20270505')
+
+    def test_a_date_that_a_stored_correction_removed_is_cancelled(self):
+        for record, agreed, uid in self.each_record():
+            record.correct(agreed, 'Wrong date', due='2027-05-06')
+            stored = json.loads(record.to_json())
+            del stored['events'][-1]['due']
+            self.assertIsNone(calendar(AREA.load(json.dumps(stored)))[uid])
 
     def test_a_moved_date_keeps_its_event_until_the_action_ends(self):
         for ending in 'action-completed', 'action-dropped':

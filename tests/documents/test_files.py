@@ -150,7 +150,7 @@ class Minutes(DocumentTest):
             ('Attendee A', 'Member'), ('Attendee B', 'Member'), ('Attendee C', 'Member'), ('Attendee D', 'Observer')])
         self.assertEqual(len(dict(budget)['For'].split('\n')), 3)
         self.assertEqual([row[0] for row in training],
-                         ['Outcome', 'Voting rule', 'Quorum', 'For', 'Abstained', 'No vote recorded',
+                         ['Outcome', 'Voting rule', 'Quorum', 'For', 'Abstained', 'Absent',
                           'Conflicts of interest', 'Next steps'])
         # The police left between the two votes.
         self.assertNotIn('Quorum', dict(budget))
