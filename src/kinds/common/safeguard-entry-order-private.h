@@ -45,10 +45,8 @@ gboolean safeguard_entry_covers (const SafeguardEntry *answer, const SafeguardEn
 
 /* Whether @event, an entry of @result, was first recorded over three months after its date, or is a
  * row from before its record's `live-from`. A rule that questions an ending leaves such an entry
- * alone, so that loading years of closed cases does not reopen them. */
-gboolean safeguard_result_is_late_entry (SafeguardResult *result, SafeguardEvent *event);
-/* The same, but also true if @event is from a simple file, which cannot answer a question. Any
- * other entry that does not say when it was recorded counts as typed on its date. */
+ * alone, so that loading years of closed cases does not reopen them. An entry that does not say
+ * when it was recorded counts as typed on its date. */
 gboolean safeguard_result_is_old_entry (SafeguardResult *result, SafeguardEvent *event);
 /* The same for an event's @first version. */
 gboolean safeguard_entry_is_old (SafeguardEntry first);
