@@ -123,8 +123,8 @@ class ImmediateRisk(unittest.TestCase):
         self.assertEqual(list_urgent(dispute('immediate-risk', self.SENIOR)), {'immediate-risk', 'keep-safe'})
 
     def test_an_escalation_names_senior_managers_only_if_it_reached_their_stage(self):
-        for area, is_named in ('halton', True), ('salford', False):
-            record = safeguard.Area.open(area, now='2022-10-03T12:00' if area == 'salford' else '2026-05-12T12:00').create('dispute')
+        for area, day, is_named in ('halton', '2026-05-12', True), ('salford', '2022-10-03', False):
+            record = safeguard.Area.open(area, now=f'{day}T12:00').create('dispute')
             record.add('raised', by='police', parties=['police', 'local-authority'], kind='between-practitioners')
             record.add('at-risk')
             record.add(*(self.SENIOR if is_named else ['escalated']))

@@ -563,7 +563,9 @@ class NewReports(unittest.TestCase):
                 self.assertIn(later.urgency, URGENCY[URGENCY.index(first.urgency):])
                 if first.danger:
                     self.assertTrue(later.danger)
-                    self.assertEqual([s.act for s in later.steps[:len(first.steps)]], [s.act for s in first.steps])
+                    # Whether to escalate depends on the stage that a dispute has reached, and on whether it is closed.
+                    emergency = [s.act for s in first.steps if s.checklist_id != 'escalate-for-risk']
+                    self.assertEqual([s.act for s in later.steps[:len(emergency)]], emergency)
 
     def test_disputes(self):
         self.check('dispute',

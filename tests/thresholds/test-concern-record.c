@@ -420,6 +420,7 @@ submit (SafeguardAreaRecord *record, SafeguardNextStep *step, gboolean last, gbo
       JsonNode *items = get_member (field, "items");
       JsonNode *one_of = get_member (items != NULL ? items : field, "oneOf");
       const char *value = strcmp (get_text (field, "type"), "integer") == 0 ? "1"
+                          : strcmp (name, "for") == 0                       ? "2026-12-01"
                           : strcmp (name, "time") == 0                      ? "00:00"
                                                                             : "social-worker";
 
