@@ -47,7 +47,7 @@ class WorklistTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.server = cls.enterClassContext(Server())
-        cases = make_cases(NOW, 6)
+        cases = make_cases(NOW, 8)
         cls.records = [DAMAGED[0], *(case['record'] for case in cases), *DAMAGED[1:]]
         cls.tasks = {(*(case['record'][key] for key in ('kind', 'area', 'id')), task): is_overdue
                      for case in cases for task, is_overdue in case['tasks'].items()}

@@ -182,7 +182,7 @@ class Endings(unittest.TestCase):
         record = safeguard.Area.open('leeds', now=NOW).create('process')
         record.add('opened', process='marac', at='2026-05-01')
         record.add('withdrawn', reason='Moved away', at='2026-05-05')
-        self.assertIn('without being recorded as done', said(record))
+        self.assertEqual(states(record, 'marac-referral-made'), ['due'])
         record.add('marac-referral-made', at='2026-05-06')
         self.assertNotRegex(said(record), 'no effect|without being recorded as done')
         self.assertEqual(states(record, 'marac-referral-made'), ['done'])
