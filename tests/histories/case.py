@@ -12,6 +12,7 @@ A history is a list of moves. Most are an event and its fields, such as `facts n
     move COUNCIL         transfers the record
     stored-by-1.15       gives the closures so far a field that version 1.15 stored
     saved-in-a-file      removes the times at which the entries so far were recorded
+    typed-late           makes the entries so far old, by giving them a time of entry that is four months from now
 """
 import copy
 import functools
@@ -115,6 +116,8 @@ class Case:
             text = re.sub(r'"type":"(case-closed|no-further-action)"', r'\g<0>,"approval-offered":true', text)
         elif name == 'saved-in-a-file':
             text = re.sub(r',"recorded":[^,}]+', '', text)
+        elif name == 'typed-late':
+            text = re.sub(r'"recorded":[^,}]+', f'"recorded":"{self.now + timedelta(days=122):%FT%T}Z"', text)
         self.record = self.record.area.load(text)
         if name in ('tick', 'reopen'):
             for step in steps:
@@ -123,7 +126,7 @@ class Case:
             getattr(self.record, name)(words[0], 'Entered wrongly', parse_fields(words[1:]))
         elif name == 'move':
             self.record = open_area(words[0], self.packs).transfer(self.record)
-        elif name not in ('wait', 'stored-by-1.15', 'saved-in-a-file'):
+        elif name not in ('wait', 'stored-by-1.15', 'saved-in-a-file', 'typed-late'):
             fields = parse_fields(words)
             # An earlier release may not have this field.
             if 'covers' in fields and 'covers' not in describe(name)['properties']:

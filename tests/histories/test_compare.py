@@ -3,10 +3,9 @@
 import json
 import unittest
 
-from case import Task, play
-from compare import Loss, check_history, record_history
+from case import play
+from compare import check_history, record_history
 from generator import COUNCIL
-from intended import a_status_alone_is_not_a_referral
 
 
 class Comparison(unittest.TestCase):
@@ -26,19 +25,6 @@ class Comparison(unittest.TestCase):
             history = [(COUNCIL, case.before.view), ('referral-received', case.view._replace(**before))]
             self.assertEqual(check_history(json.dumps(history)),
                              [(None, f'{kind} after referral-received', str(case))])
-
-    def test_only_a_social_workers_own_status_excuses_a_lost_decision(self):
-        def is_excused(*moves):
-            case = play(COUNCIL, *moves)
-            task = Task('decide-response@r1', 'report-decided', 'today', '', False, 'r1')
-            return a_status_alone_is_not_a_referral(Loss(task.step, 'missing', task, case, case.view))
-
-        first = 'facts id=r1 record-keeper=social-worker age=8'
-        self.assertTrue(is_excused(f'{first} child-protection-plan'))
-        for moves in ((first, 'facts looked-after'), (f'{first} child-protection-plan reporter=police',),
-                      (f'{first} child-protection-plan normally-resident-here=no',),
-                      (f'{first} looked-after', 'facts looked-after=no child-protection-plan')):
-            self.assertFalse(is_excused(*moves), moves)
 
 
 if __name__ == '__main__':

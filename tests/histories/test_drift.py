@@ -71,7 +71,7 @@ class SeeingTheChild(unittest.TestCase):
 
         unnamed = f'facts age=9 {WELFARE}; {ACCEPTED}'
         self.assertTrue(asks(unnamed))
-        for moves in ASSESSING, f'{unnamed}; child-seen', f'{unnamed}; saved-in-a-file', f'referral-sent; {unnamed}':
+        for moves in ASSESSING, f'{unnamed}; child-seen', f'{unnamed}; typed-late', f'referral-sent; {unnamed}':
             self.assertFalse(asks(moves), moves)
         self.assertEqual(find('child-in-need-plan-began; facts record-keeper=social-worker', 'need-plan-visit')[0],
                          '2025-03-31')
@@ -114,7 +114,7 @@ class Delays(unittest.TestCase):
                                   - play(f'{moves}; wait {days}').result.at.date()).days, 1)
 
     def test_an_older_referral_with_a_longer_wait_or_none_hides_nothing(self):
-        for older in (f'{SCHOOL} disabled; wait 7', f'{SCHOOL} {WELFARE}; saved-in-a-file; wait 7',
+        for older in (f'{SCHOOL} disabled; wait 7', f'{SCHOOL} {WELFARE}; typed-late; wait 7',
                       f'{SCHOOL}; wait 98; facts {WELFARE} at=2025-03-03'):
             moves = f'{older}; facts {WELFARE}'
             self.assertEqual([is_delayed(f'{moves}; wait {n}') for n in (14, 15)], [False, True], older)
@@ -131,7 +131,7 @@ class Delays(unittest.TestCase):
     def test_some_work_never_goes_to_a_manager(self):
         for moves in (f'facts record-keeper=parent age=9 {WELFARE}', f'facts reporter=public age=9 {WELFARE}',
                       f'{SCHOOL} additional-need', f'{SCHOOL} {WELFARE}; referral-sent; no-further-action',
-                      f'{SCHOOL} {WELFARE}; referral-sent', f'{SCHOOL} {WELFARE}; saved-in-a-file',
+                      f'{SCHOOL} {WELFARE}; referral-sent', f'{SCHOOL} {WELFARE}; typed-late',
                       f'{SCHOOL}; wait 100; facts {WELFARE} at=2025-03-03'):
             self.assertFalse(is_delayed(f'{moves}; wait 400'), moves)
 

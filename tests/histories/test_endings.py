@@ -308,7 +308,7 @@ class Drift(HistoryTest):
         self.expect('manager-review/delay', *late, 'tick manager-review/delay; wait 70')
 
     def test_missing_data_is_not_drift(self):
-        self.expect('open -urgent', 'child-in-need-plan-began; saved-in-a-file; wait 400')
+        self.expect('open -urgent', 'child-in-need-plan-began; typed-late; wait 400')
         self.expect('open -urgent', COUNCIL, 'wait 400; imported stage=child-in-need-plan at=2025-03-04')
 
 

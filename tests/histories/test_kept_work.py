@@ -21,7 +21,7 @@ TEMPORARY = 'placement-type=temporary-carer'
 ENQUIRY = f'{COUNCIL} abuse id=a; referral-received; referral-decided; strategy-discussion; child-seen; tick'
 OUTCOME = 'section-47-enquiry-completed'
 PLAN = f'{ENQUIRY}; {OUTCOME} conference=yes; assessment-completed; initial-conference-held plan=yes; child-seen'
-OLD = 'saved-in-a-file'
+OLD = 'typed-late'
 
 
 def list_dates(step, *moves):
