@@ -115,8 +115,9 @@ export function bookingButtons(view, item) {
   const form = view.evaluation.result.next_steps.find(step => step.act === STEP_BOOKED)?.schema;
   if (!form?.properties.step?.oneOf?.some(choice => choice.enum[0] === item.id) || outcomesOf(view, item).some(({act}) => act === STEP_BOOKED))
     return [];
+  const schema = {...form, properties: {...form.properties, at: {...form.properties.at, title: 'When was the booking made?'}}};
   return [itemButton('Book', item.name, () => view.openStep(STEP_BOOKED,
-    {title: `Book: ${item.name}`, confirmation: `Booked: ${item.name}`, schema: form, fixed: {step: item.id}}))];
+    {title: `Book: ${item.name}`, confirmation: `Booked: ${item.name}`, schema, main: ['for', 'at'], fixed: {step: item.id}}))];
 }
 
 /**
