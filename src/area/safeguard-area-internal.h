@@ -397,8 +397,13 @@ gboolean safeguard_area_record_continues (SafeguardAreaRecord *record,
 
 /* --- safeguard-blanks.c */
 
-/* Fails if @correction, which @change asked for, blanks a field of @replaced that reports something
- * or that keeps protection. */
+/* Fails if a blank among the @given fields would withdraw something that @replaced reports. */
+gboolean safeguard_blanks_check_reports (const SafeguardFields *fields,
+                                         const SafeguardNode *given,
+                                         SafeguardEvent *replaced,
+                                         GError **error);
+/* Fails if @correction, which @change asked for, blanks a field of @replaced that keeps
+ * protection. */
 gboolean safeguard_blanks_check (SafeguardAreaRecord *record,
                                  const SafeguardFields *fields,
                                  const SafeguardEventChange *change,

@@ -33,10 +33,10 @@ is_blank (const SafeguardNode *value)
 
 /* Another program may have stored the value under another of the field's names. */
 static const SafeguardNode *
-find_value (const Blanks *self, const SafeguardNode *values, const SafeguardField *field)
+find_value (const SafeguardFields *fields, const SafeguardNode *values, const SafeguardField *field)
 {
   SAFEGUARD_NODE_FOREACH (value, values)
-    if (safeguard_fields_find (self->fields, value->key) == field)
+    if (safeguard_fields_find (fields, value->key) == field)
       return value;
 
   return NULL;
@@ -51,11 +51,12 @@ is_blanked (const Blanks *self, const SafeguardNode *old)
     return FALSE;
 
   const SafeguardNode *value
-      = find_value (self, safeguard_event_peek_payload (self->correction, NULL), field);
+      = find_value (self->fields, safeguard_event_peek_payload (self->correction, NULL), field);
 
   /* A whole replacement leaves a field out on purpose. */
   return (value == NULL || is_blank (value))
-         && (!self->change->is_whole || find_value (self, self->change->fields, field) != NULL);
+         && (!self->change->is_whole
+             || find_value (self->fields, self->change->fields, field) != NULL);
 }
 
 /* --- reports */
@@ -82,6 +83,30 @@ advise_withdrawal (const SafeguardFields *fields, const SafeguardNode *old)
   return safeguard_word_to_answer (old->text) == 1
              ? "Leave out the field to keep the answer. To withdraw it, give 'unknown'."
              : NULL;
+}
+
+gboolean
+safeguard_blanks_check_reports (const SafeguardFields *fields,
+                                const SafeguardNode *given,
+                                SafeguardEvent *replaced,
+                                GError **error)
+{
+  SAFEGUARD_NODE_FOREACH (old, safeguard_event_peek_payload (replaced, NULL))
+    {
+      const SafeguardField *field = safeguard_fields_find (fields, old->key);
+
+      if (field == NULL || field->is_derived || is_blank (old))
+        continue;
+
+      const char *remedy = advise_withdrawal (fields, old);
+      const SafeguardNode *value = remedy != NULL ? find_value (fields, given, field) : NULL;
+
+      if (value != NULL && is_blank (value))
+        return safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE, field->name,
+                                                  remedy, "a blank cannot withdraw a report");
+    }
+
+  return TRUE;
 }
 
 /* --- protection */
@@ -201,12 +226,6 @@ safeguard_blanks_check (SafeguardAreaRecord *record,
       if (!is_blanked (&self, old))
         continue;
 
-      const char *remedy = advise_withdrawal (fields, old);
-
-      if (remedy != NULL)
-        return safeguard_field_error_with_remedy (error, SAFEGUARD_ERROR_WRONG_VALUE,
-                                                  safeguard_fields_find (fields, old->key)->name,
-                                                  remedy, "a blank cannot withdraw a report");
       /* Clearing text is a way to correct it, and so ends the check on its words. */
       if (safeguard_text_reading_get (replaced, old->key) <= SAFEGUARD_PROSE_ROUTINE)
         g_ptr_array_add (names, (gpointer)old->key);
