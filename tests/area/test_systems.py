@@ -147,7 +147,8 @@ class Systems(unittest.TestCase):
             record.add('tracking-checks-run', at=day)
             self.assertEqual(to_do(record)['tracking-checks-run'].due, due)
         record.add('school-age-ended')
-        self.assert_closes(record)
+        # The step for today outlasts the ending, until someone records it.
+        self.assert_closes(record, 'safety-considered')
 
     def test_home_education_monitoring(self):
         record = process(STOCKPORT_2017, 'home-education', 'home-education-recorded', 'home-education-reviewed')
