@@ -561,6 +561,11 @@ class Erasure(unittest.TestCase):
             record.add(item.act, item.fields)
             self.assertEqual(record.evaluate().status, 'closed')
 
+    def test_nothing_shows_that_an_erased_note_was_about_danger(self):
+        for reason in 'Wrong pupil', 'A parent asked':
+            mild, grave = (self.erased(reason, text=text) for text in (LATE, 'The baby is not breathing.'))
+            self.assertEqual(grave.events, mild.events)
+
     def test_other_reports_keep_their_tasks(self):
         self.assertIn('refer', tasks(self.erased('Wrong pupil', {'neglect': True})))
 

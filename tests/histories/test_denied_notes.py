@@ -49,6 +49,18 @@ class DeniedNotes(unittest.TestCase):
         self.assertEqual(list_states(CLOSE, deny('Sent the closing letter.')), [])
         self.assertEqual(list_states(deny(SERIOUS), CLOSE), [])
 
+    def test_after_closure_the_first_next_step_is_the_review_that_ends_the_row(self):
+        for n_notes in 1, 12:
+            record = play(PLAN, CLOSE).record
+            for number in range(n_notes):
+                record.add('note', text=f'{SERIOUS} Call {number}.', new_concern=False)
+            for _ in range(n_notes):
+                step = record.evaluate().next_steps[0]
+                self.assertEqual(step.act, 'note-reviewed')
+                record.add(step.act, note=step.schema['properties']['note']['default'], neglect='rejected')
+            self.assertEqual(list(record.area.list_due([record])), [])
+            self.assertEqual(record.evaluate().status, 'closed')
+
 
 if __name__ == '__main__':
     unittest.main()

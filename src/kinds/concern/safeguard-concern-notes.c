@@ -47,11 +47,17 @@ safeguard_concern_read_open_case_note (SafeguardConcernFile *file, SafeguardConc
     safeguard_text_danger_doubt_note (file->result, entry->entry.event);
 }
 
-/* Whether @worry is a note that reads as a concern, which its writer denies and nobody has read. */
+/* Whether @worry is a note after closure that reads as a concern, which its writer denies and
+ * nobody has read. */
 static gboolean
-is_denied_and_unread (const SafeguardWorry *worry)
+is_denied_and_unread (const SafeguardConcernFile *file, const SafeguardWorry *worry)
 {
-  SafeguardEvent *note = worry->entry->entry.event;
+  const SafeguardCaseEntry *closure = file->casework->closure, *entry = &worry->entry->entry;
+
+  if (closure == NULL || entry->position <= closure->position || entry->is_late)
+    return FALSE;
+
+  SafeguardEvent *note = entry->event;
   const char *said = worry->details.notes != NULL
                          ? safeguard_event_peek_particular (note, SAFEGUARD_FIELD_NEW_CONCERN)
                          : NULL;
@@ -65,14 +71,12 @@ is_denied_and_unread (const SafeguardWorry *worry)
 void
 safeguard_concern_warn_of_denied_notes (SafeguardConcernFile *file)
 {
-  const SafeguardCaseEntry *closure = file->casework->closure;
-
-  for (guint i = 0; closure != NULL && i < file->worries->len; i++)
+  for (guint i = 0; i < file->worries->len; i++)
     {
       const SafeguardWorry *worry = file->worries->pdata[i];
       const SafeguardCaseEntry *note = &worry->entry->entry;
 
-      if (note->position <= closure->position || note->is_late || !is_denied_and_unread (worry))
+      if (!is_denied_and_unread (file, worry))
         continue;
 
       g_autofree char *day = safeguard_day_number_to_text (note->at.day);
@@ -311,7 +315,8 @@ safeguard_concern_add_review_steps (SafeguardResult *result, GPtrArray *out)
   g_autoptr (GPtrArray) worries = g_ptr_array_new ();
 
   for (guint i = 0; i < file->worries->len; i++)
-    if (awaits_review (file->worries->pdata[i]))
+    if (awaits_review (file->worries->pdata[i])
+        || is_denied_and_unread (file, file->worries->pdata[i]))
       g_ptr_array_add (worries, file->worries->pdata[i]);
   if (worries->len > MAX_REVIEW_STEPS)
     g_ptr_array_sort (worries, compare_urgency);
