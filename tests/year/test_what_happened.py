@@ -150,7 +150,8 @@ class QuarterTest(unittest.TestCase):
     def test_a_year_without_its_dash_gives_the_same_figures(self):
         expected = self.figures(self.read('2024-25 ', '2025-26 '))
         self.assertIn(450, expected[0].values())
-        for years in ('202425 ', '202526 '), ('2024.25 ', '2025.26 '), ('FY2425 ', 'FY2526 '):
+        for years in (('202425 ', '202526 '), ('2024.25 ', '2025.26 '), ('FY2425 ', 'FY2526 '),
+                      ('2024 25 ', '2025 26 '), ('2024 2025 ', '2025 2026 ')):
             with self.subTest(years):
                 self.assertEqual(self.figures(self.read(*years)), expected)
 
@@ -158,6 +159,15 @@ class QuarterTest(unittest.TestCase):
         answer = self.read('', '')
         self.assertEqual([error['column'] for error in sheets.errors(answer)], [8])
         self.assertFalse({400, 420, 390, 375, 450} & {cell for row in self.figures(answer) for cell in row.values()})
+
+    def test_a_quarter_gives_no_figures_if_nothing_says_its_year(self):
+        for table in ('Ref,Indicator,Q2,Q3\nF1,Referrals,375,450\n',
+                      'Ref,Indicator,Quarter,Value\nF1,Referrals,Q3,450\n'):
+            with self.subTest(table):
+                answer = sheets.year({'figures.csv': table}, on='2026-01-20')
+                self.assertEqual(len(sheets.errors(answer)), 1)
+                rows = answer['tables'].get('figures', {}).get('rows', ())
+                self.assertNotIn(450, [cell for row in rows for cell in row.values()])
 
     def test_a_program_may_number_the_repeated_headings(self):
         for repeats in 'Q1.1,Q2.1', 'Q1_2,Q2_2':
