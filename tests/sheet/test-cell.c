@@ -55,6 +55,13 @@ test_yes_and_counts (void)
   g_assert_false (safeguard_cell_read_count ("2.5", 3, 10, &n));
   g_assert_false (safeguard_cell_read_count ("11", 2, 10, &n));
   g_assert_false (safeguard_cell_read_count ("", 0, 10, &n));
+
+  static const char *const slips[]
+      = {"45O",  "4O",    "O4", "l2", "4o5", "1 090", "4 50",  "1.2k",   "2 thousand", "1,09",
+         "4..5", "4.5.6", ".4", "4)", "4£5", "3-4",   "2 + 3", "4 or 5", "4?",         ">4"};
+
+  for (guint i = 0; i < G_N_ELEMENTS (slips); i++)
+    g_assert_false (safeguard_cell_read_count (slips[i], strlen (slips[i]), 1000, &n));
 }
 
 static guint

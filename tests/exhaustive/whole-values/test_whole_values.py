@@ -4,8 +4,11 @@ import csv
 import functools
 import io
 import json
+import os
 import pathlib
 import re
+import subprocess
+import tempfile
 import unittest
 
 import safeguard
@@ -53,8 +56,8 @@ BESIDE = {('risks', 'likelihood'): {'Impact': '2'}, ('risks', 'impact'): {'Likel
           ('training', 'Police'): {'Attended': '2000'}}
 # These have numbers too, although headings.txt gives them another type or no heading.
 OTHER_PLACES = [('figures', 'value'), ('figures', '2025-26 Q3'), ('training', 'Police'), ('actions', '% complete')]
-# Only a budget sheet has these. Its amounts are read as the ledger's are, which readers-agree checks.
-NOT_TRIED = {('fund', name) for name in ('budget', 'forecast', 'committed', 'invoiced', 'in kind', 'variance')}
+# Only a budget sheet has these. Its first column is what a partner agreed to pay, and the others are never counted.
+BUDGET_COLUMNS = ('budget', 'forecast', 'committed', 'invoiced', 'in kind', 'variance')
 # The year's tables do not have these, so only the data error is checked.
 ONLY_IN_REPORT = {('agencies', 'contribution last year'), ('training', 'Police')}
 # A score cannot reach 1,000, so these marks can only be decimal.
@@ -69,7 +72,7 @@ def list_places():
             kind = line[1:line.index(']')]
         elif found := re.match(r'[\w-]+ [\d.]+ number[^:]*: \*?([^|]+)', line):
             places.append((kind, found[1].strip()))
-    return [place for place in places if place not in NOT_TRIED] + OTHER_PLACES
+    return [place for place in places if place[1] not in BUDGET_COLUMNS or place[0] != 'fund'] + OTHER_PLACES
 
 
 def read_rows(name, rows, delimiter=','):
@@ -140,6 +143,46 @@ class Cells(unittest.TestCase):
                     table = read_rows(kind, [[*TABLES[kind], heading], [*TABLES[kind].values(), cell]])['tables']
                     [row] = table[kind]['rows']
                     self.assertEqual(tuple(row[column] for column in columns), wanted)
+
+
+class Budgets(unittest.TestCase):
+    def read(self, heading, cell):
+        answer = read_rows('budget', [['Contributions 2025-26', heading, 'Received'], ['Council', '3000', '2000'],
+                                      ['Police', cell, '300'], ['Health', '500', '100']])
+        amounts = [(row['pence'], row['agreed'], row['unpaid']) for row in answer['tables']['fund']['rows']]
+        return amounts, any(question['row'] == 3 for question in answer['questions'])
+
+    def test_a_slip_is_never_an_amount(self):
+        for heading in BUDGET_COLUMNS:
+            empty = self.read(heading, '')[0]
+            is_counted = self.read(heading, '450')[0] != empty
+            self.assertEqual(is_counted, heading == 'budget')
+            for slip, meant in SLIPS.items():
+                with self.subTest(heading=heading, slip=slip):
+                    amounts, is_asked = self.read(heading, slip)
+                    is_right = meant is not None and amounts == self.read(heading, meant)[0]
+                    self.assertTrue(is_right or is_asked or amounts == empty and not is_counted, amounts)
+
+
+class Drafts(unittest.TestCase):
+    def list_faults(self, cell):
+        """What the check says about a total that is wrong whatever @cell is."""
+        with tempfile.TemporaryDirectory() as folder:
+            path = pathlib.Path(folder, 'draft.csv')
+            with path.open('w', encoding='utf-8', newline='') as file:
+                csv.writer(file).writerows([['Source', 'Referrals'], ['Police', '20000'], ['Schools', cell],
+                                            ['Health', '30000'], ['Total', '90000']])
+            done = subprocess.run([os.environ['SAFEGUARD'], 'report', 'check', path, '--json'],
+                                  capture_output=True, encoding='utf-8', check=False)
+        return [fault['says'] for fault in json.loads(done.stdout)['faults']]
+
+    def test_a_slip_is_never_added_up(self):
+        self.assertEqual(len(self.list_faults('450')), 1)
+        unknown = self.list_faults('not known')
+        # A draft is in English, so its point is always a decimal point.
+        for slip, meant in {**SLIPS, '1.090': '1.090'}.items():
+            with self.subTest(slip):
+                self.assertIn(self.list_faults(slip), [unknown] + ([self.list_faults(meant)] if meant else []))
 
 
 def list_partial_matches():
