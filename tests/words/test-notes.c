@@ -65,7 +65,7 @@ static const struct
     [LESSER_TOO_LOW] = {"lesser notes answered too low", 2},
     [FALSE_EMERGENCY] = {"protection notes sent to 999", 5},
     [ORDINARY_RAISED] = {"ordinary notes answered above record", 14},
-    [FACT_NOT_LABELLED] = {"suggested facts that are not in the labels", 153},
+    [FACT_NOT_LABELLED] = {"suggested facts that are not in the labels", 152},
     [FACT_NOT_SUGGESTED] = {"labelled facts that are not suggested", 301},
 };
 
