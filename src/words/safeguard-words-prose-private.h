@@ -38,5 +38,7 @@ SafeguardProse safeguard_words_read_incident_prose (const char *text,
 gboolean safeguard_words_describe_harm_too (const char *text);
 /* Whether @text names a recent day or a further occasion, such as "yesterday" or "again". */
 gboolean safeguard_words_sound_recent (const char *text);
+/* Whether @text gives a disclosure in the present tense, such as "She says that he hits her". */
+gboolean safeguard_words_tell_of_harm (const char *text);
 /* Whether @text says that @fact applies now. */
 gboolean safeguard_words_state_fact (const char *text, const char *fact);

@@ -189,6 +189,22 @@ safeguard_words_sound_recent (const char *text)
   return has (plain, &PATTERN_RECENTLY) || has (plain, &PATTERN_FURTHER);
 }
 
+gboolean
+safeguard_words_tell_of_harm (const char *text)
+{
+  if (strlen (text) > SAFEGUARD_WORDS_MAX_LENGTH)
+    return FALSE;
+
+  g_auto (GStrv) sentences = split_sentences (text);
+
+  for (char **sentence = sentences; *sentence != NULL; sentence++)
+    if (says (*sentence, &PATTERN_TELLING)
+        && judge (read_text (*sentence)) != SAFEGUARD_PROSE_ROUTINE)
+      return TRUE;
+
+  return FALSE;
+}
+
 /* --- an incident */
 
 /* The number or the month in the group @name, or 0. */

@@ -129,6 +129,18 @@ class AnsweredReports(unittest.TestCase):
                 self.assertTrue(is_checked(ENQUIRY, say(event, AGAIN)))
                 self.assertTrue(is_checked(ENQUIRY, say(event, EXPLOITED)))
 
+    def test_once_a_plan_has_begun_a_disclosure_in_the_present_tense_is_news(self):
+        plan = (f'{ENQUIRY}; section-47-enquiry-completed; initial-conference-held; child-protection-plan-began; '
+                'wait 60')
+        review = say('review-conference-held', RAPE)
+        self.assertTrue(is_checked(plan, review))
+        self.assertTrue(is_checked(str(tick_check(play(plan, review))), 'wait 90', review))
+        self.assertFalse(is_checked(plan, 'facts sexual-abuse; strategy-discussion; wait 9',
+                                    say('section-47-enquiry-completed', RAPE)))
+        for words in ('She told her teacher that her uncle raped her.',
+                      'She was raped by her uncle. She says that she likes her new school.'):
+            self.assertFalse(is_checked(plan, say('review-conference-held', words)), words)
+
     def test_harm_that_only_reasons_describe_is_checked_once(self):
         discussed = f'{KEEPER}; referral-received; {say("strategy-discussion", RAPE)}'
         for start in discussed, str(tick_check(play(KEEPER, say('early-help-began', RAPE)))):

@@ -17,7 +17,8 @@ from situations import ROUTES, list_situations
 
 HERE = Path(__file__).parent
 NEUTRAL = 'Agreed by telephone with the family.'
-UNDATED = 'She has told her teacher that her uncle rapes her.'
+TOLD = 'She has told her teacher that her uncle rapes her.'
+PAST = 'She told her teacher that her uncle raped her.'
 RECENT = 'Yesterday she told her teacher that her uncle raped her last weekend.'
 LOOKING_BACK = 'Referred in March for neglect: no food in the house and missed appointments. Both resolved.'
 # Each case has answered its report, and has nothing pressing.
@@ -84,17 +85,20 @@ def start_case(facts):
 def try_concerns():
     """Yields each place, what was tried there, and whether it was answered rightly."""
     for path, is_checked in list_places(start_case('neglect'), {}):
-        yield path, 'undated', is_checked(UNDATED)
+        yield path, 'undated', is_checked(TOLD)
+        yield path, 'past', is_checked(PAST)
         yield path, 'first', is_checked(RECENT)
         yield path, 'recount', not is_checked(LOOKING_BACK)
     for path, is_checked in list_places(start_case('sexual-abuse'), {}):
         yield path, 'second', is_checked(RECENT)
+        yield path, 'second', is_checked(TOLD)
+        yield path, 'past-second', is_checked(PAST)
 
 
 def after_first_disclosure(start):
     """The same record, once someone has checked a disclosure in it."""
     record = start.area.load(start.stored)
-    record.add('action-agreed', action='Z1', what='Call', owner='police', reason=UNDATED, at=start.day)
+    record.add('action-agreed', action='Z1', what='Call', owner='police', reason=TOLD, at=start.day)
     for item in record.evaluate(start.day).checklist:
         if item.id.startswith('check-for-harm'):
             record.add('step-done', step=item.id, at=start.day)
@@ -112,7 +116,8 @@ def try_others():
             if not set(situation.record.list_event_types()) - firsts.get(kind, set()):
                 continue
             for path, is_checked in list_places(start, firsts):
-                yield path, 'undated', is_checked(UNDATED)
+                yield path, 'undated', is_checked(TOLD)
+                yield path, 'past', is_checked(PAST)
                 yield path, 'first', is_checked(RECENT)
                 yield path, 'recount', not is_checked(LOOKING_BACK)
             try:
@@ -121,6 +126,7 @@ def try_others():
                 continue
             for path, is_checked in list_places(start, seconds):
                 yield path, 'second', is_checked(RECENT)
+                yield path, 'second', is_checked(TOLD)
 
 
 class NewHarm(unittest.TestCase):
