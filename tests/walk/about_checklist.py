@@ -140,8 +140,10 @@ def every_due_date_has_a_next_step(history: History) -> Faults:
 
 @invariant()
 def every_task_is_named_by_its_steps(history: History) -> Faults:
+    """A task is open, or it waits for another agency and the keeper records it when they hear."""
     steps = history.result.next_steps
     tasks = {item.id for item in history.result.checklist if item.state in OPEN and (item.act or not item.corrects)}
+    tasks |= history.awaited
     for id in sorted(tasks ^ {id for step in steps for id in step.checklist_ids}):
         yield without_numbers(id), 'has no next step' if id in tasks else 'is not open'
 

@@ -8,6 +8,7 @@ import re
 import subprocess
 import sys
 import tempfile
+from collections import Counter
 from dataclasses import replace
 from datetime import date, datetime
 from pathlib import Path
@@ -45,8 +46,14 @@ def the_summary_shows_an_overdue_national_duty(history: History) -> Faults:
                 yield clock.id, f'due {clock.due}, but the summary is "{history.result.summary.headline}"'
 
 
+def list_start_days(events: list[str]) -> list[str]:
+    return sorted(f'{datetime.strptime(day + utc, "%Y%m%dT%H%M%S%z").astimezone(ZoneInfo("Europe/London")):%Y%m%d}'
+                  if utc else day for day, utc in re.findall(r'DTSTART[^:]*:(\d{8})(T\d{6}Z)?', ''.join(events)))
+
+
 @invariant()
 def the_diary_and_calendar_match_due(history: History) -> Faults:
+    """A booking has an event of its own, which never takes the place of a due date's."""
     due = {(clock.id, str(clock.due)[:10], clock.overdue) for clock in duties(history)}
     # Tasks that share a timescale have an entry each, but only the first has a calendar event.
     others = {item.id for item in history.result.checklist if item.state in (*OPEN, 'later')}
@@ -57,8 +64,13 @@ def the_diary_and_calendar_match_due(history: History) -> Faults:
         yield row[0], f'{row} is only in {"due" if row in due else "the diary"}'
     calendar = history.diary['icalendar']
     events = [event for event in calendar.split('BEGIN:VEVENT')[1:] if 'STATUS:CANCELLED' not in event]
-    days = sorted(f'{datetime.strptime(day + utc, "%Y%m%dT%H%M%S%z").astimezone(ZoneInfo("Europe/London")):%Y%m%d}'
-                  if utc else day for day, utc in re.findall(r'DTSTART[^:]*:(\d{8})(T\d{6}Z)?', ''.join(events)))
+    bookings = [event for event in events if '\nSUMMARY:Booked: ' in event]
+    days = list_start_days([event for event in events if event not in bookings])
+    booked = Counter(event['for'][:10].replace('-', '') for event in history.events
+                     if event['type'] == 'step-booked' and event.get('for')
+                     and event.get('cancelled') not in (True, 'true', 'yes'))
+    for day in Counter(list_start_days(bookings)) - booked:
+        yield 'booking', f'nothing was booked for {day}'
     rows = history.diary['entries'] + history.diary['undated']
     dates = [entry['due'] for entry in entries]
     # A dated task with no timescale has an event of its own.

@@ -137,6 +137,13 @@ class History:
                                          today=str(self.today), icalendar=True)
 
     @functools.cached_property
+    def awaited(self) -> set[str]:
+        """The ids of the items that wait for social care."""
+        answer = door_of(self.setting).ask('record-evaluate', policy=self.council, input=json.loads(self.stored),
+                                           now=self.now, with_checklist=True)
+        return set(answer.get('awaited', ()))
+
+    @functools.cached_property
     def documents(self) -> dict[str, str]:
         """The text of one document of each name, with a line for each paragraph or table row."""
         texts = {}
