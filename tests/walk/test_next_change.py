@@ -79,6 +79,26 @@ class NextChangeTest(unittest.TestCase):
             self.assertGreater(early, start + DAY / 2)
             self.assertTrue(exact is None or early <= exact, answers)
 
+    def test_a_fraction_of_a_second_does_not_change_who_is_checked(self):
+        harm = {'child-seriously-harmed': 'yes', 'abuse-or-neglect-known-or-suspected': 'yes', 'in-area': 'yes'}
+        expected_death = ('facts', {'child-died': 'yes', 'death-expected': 'yes', 'looked-after': 'no',
+                                    'abuse-or-neglect-known-or-suspected': 'no'})
+        reopening = ('step-reopened', {'step': 'immediate-action-done/strategy-discussion'})
+        start = datetime(2026, 11, 10, 10, tzinfo=timezone.utc)
+        for last, states in (expected_death, ['due']), (reopening, []):
+            record = TimedArea('leeds').create('incident')
+            record.area.time = start.isoformat()
+            record.add('authority-aware', at='2026-10-01')
+            record.add('facts', harm, at='2026-10-01')
+            for event in 'notification-sent', 'no-review-decided', 'rapid-review-sent':
+                record.add(event, at='2026-10-05')
+            record.add(*last, at='2026-11-09')
+            for time in start, start + TICK:
+                with self.subTest(last=last[0], time=time):
+                    self.assertEqual([item.state for item in evaluate(record, time).checklist
+                                      if item.id.startswith('support-other-children') and item.state != 'not-needed'],
+                                     states)
+
     def test_random_histories(self):
         areas = {}
         for history in (history for seed in SEEDS for history in sample(seed, list(KINDS), 1)):

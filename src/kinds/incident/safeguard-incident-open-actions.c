@@ -145,10 +145,16 @@ safeguard_incident_history_end_old_acts (const SafeguardIncidentHistory *self,
   for (guint i = 0; i < self->reviews->acts->len; i++)
     {
       const SafeguardIncidentAct *act = self->reviews->acts->pdata[i];
+
+      /* Ending an action that is not called for would hide the step that takes its place. */
+      if (g_ptr_array_find (self->new_acts, act, NULL)
+          || !safeguard_incident_ruling_calls_for (self->facts, act))
+        continue;
+
       SafeguardEventParts parts = {.type = act->done_event, .when = at};
       g_autoptr (SafeguardEvent) event = safeguard_event_make (&parts, NULL);
 
-      if (event != NULL && !g_ptr_array_find (self->new_acts, act, NULL))
+      if (event != NULL)
         safeguard_record_store (SAFEGUARD_RECORD (incident), event);
     }
 }
