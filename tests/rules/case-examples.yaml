@@ -22,6 +22,11 @@ steps:
   review-conference: [COUNCIL; initial-conference-held; wait 80; review-conference-held]
   turned-eighteen: [COUNCIL date-of-birth=2007-03-20; became-looked-after; wait 30]
   private-fostering-visit-later: [COUNCIL; private-fostering-notified; private-fostering-visited; private-fostering-a-year-old]
+  leaving-care-assessment: [COUNCIL date-of-birth=2009-07-01; became-looked-after placement-type=other; wait 15; looked-after-review-held; wait 200]
+  approve-leaving:
+    - >-
+      COUNCIL date-of-birth=2009-07-01; became-looked-after placement-type=other; wait 15; looked-after-review-held; wait 200;
+      tick leaving-care-assessment; ceased-to-be-looked-after
 notices:
   conference-still-needed:
     - >-
@@ -45,6 +50,8 @@ notices:
   keeper-ignored: [COUNCIL; referral-received; SCHOOL reporter=teacher]
   keeper-changed: [SCHOOL; COUNCIL reporter=teacher]
   harm-in-another-area: [COUNCIL; child-protection-plan-began; transferred-out; facts neglect]
+  plans-not-recorded: [COUNCIL; became-looked-after; wait 25; looked-after-review-held]
+  family-meeting-not-recorded: [COUNCIL; wait 560; child-in-need-plan-began; legal-status-changed legal-status=proceedings]
 offers:
   decision-challenged: [SCHOOL abuse; referral-sent; no-further-action]
   other-area-told: [&moved COUNCIL; child-protection-plan-began; transferred-out]
