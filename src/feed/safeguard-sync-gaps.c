@@ -80,8 +80,10 @@ check_names (const SafeguardCaseworkRules *rules,
       gboolean is_event
           = g_str_equal (*name, SAFEGUARD_EVENT_STEP_DONE)
             || safeguard_casework_rules_find (rules, SAFEGUARD_CASEWORK_EVENTS, *name) != NULL;
+      gboolean is_described
+          = safeguard_node_get (safeguard_node_get (rules->defaults, "not-checked"), *name) != NULL;
 
-      if (!(takes_events && is_event)
+      if (!(takes_events && (is_event || is_described))
           && safeguard_casework_rules_find (rules, SAFEGUARD_CASEWORK_STEPS, *name) == NULL)
         return safeguard_field_error_with_remedy (
             error, SAFEGUARD_ERROR_WRONG_VALUE, option,

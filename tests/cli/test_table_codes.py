@@ -11,7 +11,7 @@ from nights import NightTest
 
 TODAY = datetime.date(2026, 11, 9)
 COLUMNS = {
-    'person': 'pers dob death_date',
+    'person': 'pers dob death_date legacy_id',
     'contacts': 'cont contact_date contact_outcome_json',
     'cin_episodes': 'cine referral_date referral_outcome_json referral_nfa close_date',
     'cin_assessments': 'cina assessment_start_date assessment_auth_date',
@@ -53,8 +53,8 @@ class CouncilTest(NightTest):
     def add(self, table, child, *cells):
         self.rows[table].append([child, *cells])
 
-    def refer(self, child, day, assessed=True, role='CW'):
-        self.add('person', child, 3700, '')
+    def refer(self, child, day, assessed=True, role='CW', legacy_id=''):
+        self.add('person', child, 3700, '', legacy_id)
         self.add('cin_episodes', child, day, '{"SINGLE_ASSESSMENT_FLAG": "Y"}', 'N', '')
         self.add('cin_assessments', child, day, day - 20 if assessed else '')
         self.add('involvements', child, day, '', role, 'North')
@@ -93,9 +93,16 @@ class CouncilTest(NightTest):
     def list_steps(self, child):
         return {step for record, step, _, _ in self.read_list() if record == child}
 
+    def read_stored(self, child):
+        return json.loads((self.folder / 'cases' / f'{child}.json').read_text())
+
     def list_doubts(self, child):
-        stored = json.loads((self.folder / 'cases' / f'{child}.json').read_text())
-        return {step for doubt in stored.get('x-may-be-due', []) for step in doubt['steps']}
+        return {step for doubt in self.read_stored(child).get('x-may-be-due', []) for step in doubt['steps']}
+
+    def read_unchecked(self):
+        out = self.run_command('show', 'cases', '--at', f'{TODAY}T08:00', '--by', 'team', '--json')[1]
+        (team,) = json.loads(out)['teams']
+        return team['not_checked']
 
     def read_overdue(self):
         out = self.run_command('caseload', *(f'tables/ssd_{name}.csv' for name in COLUMNS), '--area', 'leeds',
@@ -157,6 +164,26 @@ class CodesTest(CouncilTest):
             self.add('contacts', f'C{number}', 5, '')
         self.load()
         self.assertEqual(self.list_steps('C1'), set())
+
+    def test_columns_that_are_always_empty_are_not_checked(self):
+        self.load()
+        for table, work in (('cla_visits', 'seen at each visit'), ('cla_health', 'each dated health check')):
+            self.assertNotIn(work, self.read_unchecked())
+            for row in self.rows[table]:
+                row[-1] = ''
+            self.assertEqual(self.load()['held'], [])
+            self.assertIn(work, self.read_unchecked())
+        self.assertFalse([row for row in self.read_list() if row[2] == 'overdue'])
+
+    def test_only_a_unique_legacy_id_is_shown(self):
+        given = {'A': 'P1', 'B': 'P2', 'C': 'P2', 'D': 'A'}
+        for child, legacy_id in given.items():
+            self.refer(child, 80, legacy_id=legacy_id)
+        self.load()
+        self.assertEqual([self.read_stored(child).get('x-shown-id') for child in given], ['P1', None, None, None])
+        self.file('tables/safeguard-codes.csv', 'column,value,means\npers_legacy_id,,ignore\n')
+        self.load()
+        self.assertNotIn('x-shown-id', self.read_stored('A'))
 
 
 class DatesTest(CouncilTest):
