@@ -275,9 +275,10 @@ def try_supplier(options, supplier, folder, check):
     deleted['gone'] = True
     accepted('deleted rows', council.night())
     check('deleted visits are listed', council.find(wrong_child, CARE_VISIT))
-    check(
-        'a deleted referral and a deleted child have no work', not council.find(in_error) and not council.find(deleted)
-    )
+    check('a lost referral and a lost child keep their work', council.find(in_error) and council.find(deleted))
+    council.sync('--accept', id_of(in_error['id']), '--accept', id_of(deleted['id']))
+    council.show()
+    check('once that is accepted, they have no work', not council.find(in_error) and not council.find(deleted))
     check('their team is shown that they have gone', council.is_gone(in_error) and council.is_gone(deleted))
 
     for table in 'contact', 'referral', 'allocation':

@@ -20,7 +20,7 @@ columns:
     is-list: true
     values:
       assessment: [SINGLE_ASSESSMENT, STRATEGY_DISCUSSION, CLA_REQUEST, CP_CONFERENCE]
-      transfer-in: [CP_TRANSFER_IN]
+      transfer-in: [CP_TRANSFER_IN, Transfer in conference]
       private-fostering: []
       care-leaver: []
       non-agency-adoption: []
@@ -38,7 +38,7 @@ columns:
     if-unknown: A conference may be due
     is-list: true
     values:
-      conference: [CP_CONFERENCE, ICPC, Initial child protection conference]
+      conference: [CP_CONFERENCE, ICPC, Initial CP conference, Initial child protection conference]
       other: [NFA, No further action, NFA_CONTINUE_SINGLE, LEGAL_ACTION, MONITOR, PROV_OF_SERVICES, PROV_OF_SB_CARE, OTHER_OUTCOMES_EXIST]
 
   cine_close_reason:
@@ -68,12 +68,14 @@ columns:
       J1: [Remanded to local authority accommodation or to youth detention accommodation]
       J2: [Placed in local authority accommodation under PACE 1989]
       J3: [Sentenced to Youth Rehabilitation Order with residence or intensive fostering requirement]
-      L1: [Police protection, Under police protection and in local authority accommodation]
+      L1: [Police protection, Under police protection, Under police protection and in local authority accommodation]
       L2: [Emergency protection order, Emergency protection order (EPO), EPO]
       L3: [Under child assessment order and in local authority accommodation]
-      V2: [Single period of accommodation under section 20, Single period of accommodation under section 20 (Children Act 1989)]
+      V2: [Accommodated under section 20, Single period of accommodation under section 20,
+           Single period of accommodation under section 20 (Children Act 1989)]
       V3: ["Accommodated under an agreed series of short-term breaks, when individual episodes of care are recorded"]
-      V4: ["Accommodated under an agreed series of short-term breaks, when agreements are recorded (NOT individual episodes of care)"]
+      V4: [Agreed series of short-term breaks,
+           "Accommodated under an agreed series of short-term breaks, when agreements are recorded (NOT individual episodes of care)"]
       private fostering: [Privately fostered]
       not-care: [Supervision order, Interim supervision order, Special guardianship order, Child arrangements order]
   clae_cla_episode_start_reason:
