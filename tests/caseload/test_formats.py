@@ -136,7 +136,8 @@ class DatasetTest(unittest.TestCase):
         files = {**DATASET, 'legal.csv': 'lega_person_id,lega_legal_status,lega_legal_status_start_date,'
                                          'lega_legal_status_end_date\nC,V4,2023-10-02,NULL\n'}
         self.assertEqual(duties(files, *YEAR)['C'], [('looked-after-review', 'met', '2024-01-02'),
-                                                     ('looked-after-review', 'running', '2024-04-20')])
+                                                     ('looked-after-review', 'running', '2024-04-20'),
+                                                     ('looked-after-visit', 'running', '2024-07-08')])
 
 
 RETURNS = {

@@ -94,7 +94,8 @@ columns:
     if-unknown: Care is treated as ended, unless another episode follows
     is-national: true
     values:
-      X1: ["Episode ceases, and new episode begins on same day, for any reason", New episode, Change of placement, Change of legal status]
+      X1: ["Episode ceases, and new episode begins on same day, for any reason", "Episode ceases, and new episode begins on same day",
+           New episode, Change of placement, Change of legal status]
       E2: [Died, Child died, Deceased]
       E3: [Care taken over by another local authority in the UK]
       E4A: []
