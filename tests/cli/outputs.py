@@ -44,6 +44,8 @@ KINDS = {
     'report folder': Kind(REPORT, 'out/actions_by_source.csv', ('--on', '2025-04-02'), AUTUMN[1], 0o644),
     'Word document': Kind(MINUTES, 'out/a.docx', *DECEMBER, 0o600),
     'document page': Kind(MINUTES, 'out/a.html', *DECEMBER, 0o600),
+    'team lists': Kind(('show', 'meeting-record.json', '--by', 'team', '--output'), 'out/no-team.txt',
+                       DECEMBER[0], ('--at', '2027-06-01'), 0o600),
     'rules': Kind(('policy', 'show', 'england', '--output'), 'out/a.docx', *DAYS, 0o644),
     'pack': Kind(('policy', 'new', 'borchester', '--output'), 'out/a.yaml',
                  ('--from', '2027-04-01'), ('--from', '2028-04-01'), 0o644),
@@ -54,7 +56,7 @@ if os.environ.get('SAFEGUARD_WORKBOOKS') == 'false':
 
 
 def arguments(kind, variant):
-    target = kind.path.removesuffix('.sig') if kind.path.startswith(('out/a.', 'out/pack.')) else 'out'
+    target = kind.path.removesuffix('.sig') if kind.path.startswith(('out/a.', 'out/pack.')) else 'out/'
     return (*kind.command, target, *variant)
 
 
