@@ -79,7 +79,8 @@ safeguard_area_record_merge_extras (SafeguardAreaRecord *self,
  * @value: (nullable): its value as JSON, or %NULL or "null" to remove the member
  * @error: return location for an error
  *
- * Sets a member that is stored with the record. No rule reads it, and the revision stays the same.
+ * Sets a member that is stored with the record. The revision stays the same. No rule reads it,
+ * unless it is the `x-may-be-due` that a sync of a council's tables writes.
  *
  * Errors: %SAFEGUARD_ERROR_UNKNOWN_KEY for any other name; %SAFEGUARD_ERROR_MALFORMED_TEXT;
  * %SAFEGUARD_ERROR_TOO_LARGE if the members together are over the limit for one event.

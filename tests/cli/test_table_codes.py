@@ -153,6 +153,20 @@ class CodesTest(CouncilTest):
         self.assertIn('review-health-assessment', self.list_steps('recent') & self.list_doubts('recent'))
         self.assertIn('review-health-assessment', self.list_steps('old') - self.list_doubts('old'))
 
+    def test_no_view_calls_doubted_work_overdue(self):
+        def read_states():
+            return [status for record, step, status, _ in self.read_list()
+                    if (record, step) == ('A', 'initial-conference')]
+
+        self.refer('A', 80)
+        self.add('s47_enquiry', 'A', 40, 35, 'Initial CPC')
+        self.load()
+        self.assertEqual(read_states(), ['today'])
+        self.assertNotIn('"overdue"', self.run_command('show', 'cases/A.json', '--at', f'{TODAY}T08:00', '--csv')[1])
+        self.file('tables/safeguard-codes.csv', 'column,value,means\ns47e_s47_outcome_json,Initial CPC,conference\n')
+        self.load()
+        self.assertEqual(read_states(), ['overdue'])
+
     def test_comments_are_not_outcomes(self):
         self.refer('A', 80)
         self.add('s47_enquiry', 'A', 40, 35, '{"MONITOR_FLAG": "Y", "COMMENTS": "not "CP_CONFERENCE_FLAG": "Y""}')
