@@ -201,8 +201,12 @@ class Text(TableTest):
             False: [('concern', f'child-seen reason={text}')]})
 
     def test_a_judgement_recounts_known_harm(self):
-        self.check(lambda move: last_event(make('concern', f'{move} reason={HARM}'))['text-read']['reason'],
-                   {'routine': ['judgement duty=early-help by=social_worker'], 'harm': ['child-seen']})
+        def is_checked(moves):
+            checklist = make('concern', f'{moves} reason={HARM}').evaluate().checklist
+            return any(item.id.startswith('check-for-harm/') and item.state == 'due' for item in checklist)
+
+        judgement = 'judgement duty=early-help by=social_worker'
+        self.check(is_checked, {False: [f'facts abuse; {judgement}'], True: [judgement, 'facts abuse; child-seen']})
 
     def test_the_end_of_danger_answers_a_check(self):
         for kind, moves, ending in (
