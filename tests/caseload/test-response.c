@@ -160,9 +160,16 @@ test_documents_in_json (void)
 
       g_assert_cmpstr (json_object_get_string_member (answer, documents[i][0]), ==, text);
     }
+
+  g_auto (GStrv) parts = g_strsplit (json_object_get_string_member (answer, "csv"), "\r\n", 3);
+
+  g_assert_cmpuint (g_strv_length (parts), ==, 3);
+  g_assert_cmpstr (parts[0], ==,
+                   "\"child\",\"what\",\"state\",\"from\",\"due\",\"team\",\"worker\"");
+  /* This row says what was not checked. */
+  g_assert_nonnull (strstr (parts[1], ",\"incomplete\","));
   g_assert_cmpstr (
-      json_object_get_string_member (answer, "csv"), ==,
-      "\"child\",\"what\",\"state\",\"from\",\"due\",\"team\",\"worker\"\r\n"
+      parts[2], ==,
       "\"A-2\",\"Assessment\",\"overdue\",\"2023-09-11\",\"2023-11-13\",\"South\",\"\"\r\n"
       "\"A-3\",\"Assessment\",\"running\",\"2024-02-05\",\"2024-04-10\",\"\",\"\"\r\n");
   g_assert_nonnull (

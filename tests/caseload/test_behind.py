@@ -73,7 +73,9 @@ class BehindTest(unittest.TestCase):
         self.assertEqual(list(book['Assessments in 45 days'].values)[1:], [
             ('0012', 'North', 'W1', 'no', day('2023-09-11'), day('2023-11-13'), day('2023-11-20'), 7, 'North'),
             ('=1+1', '=SUM(A1)', '@W2', 'yes', day('2023-09-11'), day('2023-11-13'), day('2023-10-02'), 0, '=SUM(A1)')])
-        self.assertEqual([(row[0], row[1], row[7]) for row in book['Overdue and due soon'].values][1:],
+        _headings, notice, *owed = book['Overdue and due soon'].values
+        self.assertEqual((notice[0], notice[4]), (None, 'incomplete'))
+        self.assertEqual([(row[0], row[1], row[7]) for row in owed],
                          [('E', None, 15), ('D', 'North', 16), ('C', 'South', 17), ('F', 'South', 17)])
         self.assertEqual([(row[0], row[2]) for row in book['Faults'].values][1:],
                          [('the row', 8), ('the value', 7), ('nothing', 3)])

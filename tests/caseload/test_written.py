@@ -23,6 +23,12 @@ class WrittenTest(unittest.TestCase):
         self.assertEqual(done.returncode, status, done.stderr)
         return done.stdout.decode()
 
+    def list_duties(self, *arguments):
+        """None of these files has every kind of work, so the first row says what was not checked."""
+        notice, *rows = csv.DictReader(io.StringIO(self.ask(*arguments, '--csv')))
+        self.assertEqual((notice['child'], notice['state']), ('', 'incomplete'))
+        return rows
+
     def table(self, *rows):
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
@@ -32,7 +38,7 @@ class WrittenTest(unittest.TestCase):
         return path
 
     def test_a_sheet(self):
-        rows = list(csv.DictReader(io.StringIO(self.ask(CENSUS, '--csv'))))
+        rows = self.list_duties(CENSUS)
         self.assertEqual([(row['child'], row['state'], row['due']) for row in rows],
                          [('C-07', 'overdue', '2024-02-06'), ('C-03', 'overdue', '2024-03-11'),
                           ('C-10', 'overdue', '2024-03-27'), ('C-04', 'running', '2024-04-10')])
@@ -54,8 +60,7 @@ class WrittenTest(unittest.TestCase):
         def due(referred, *arguments):
             path = self.table(('Child ID', 'Referral date', 'Assessment start', 'Assessment completed'),
                               ('A-1', referred, '', ''))
-            return [(row['state'], row['due'])
-                    for row in csv.DictReader(io.StringIO(self.ask(path, '--csv', *arguments)))]
+            return [(row['state'], row['due']) for row in self.list_duties(path, *arguments)]
 
         self.assertEqual(due('2023-12-11', *YEAR), [('overdue', '2024-02-15')])
         self.assertEqual(due('2023-12-11', '--year', '2024-02-15'), [('running', '2024-02-15')])
@@ -127,7 +132,7 @@ class WrittenTest(unittest.TestCase):
         """An empty cell for its assessment says that there was none; an empty year says nothing."""
         rows = [['A1', '2023-03-20', '', ''], ['A2', '2023-06-05', '2023-06-05', '2023-06-30']]
         path = self.table(['Child ID', 'Referral date', 'Assessment start', 'Assessment completed'], *rows)
-        owed = list(csv.DictReader(io.StringIO(self.ask(path, '--csv', '--year', '2023-24'))))
+        owed = self.list_duties(path, *YEAR)
         self.assertEqual([(row['child'], row['due']) for row in owed], [('A1', '2023-05-26')])
         folder = tempfile.TemporaryDirectory()
         self.addCleanup(folder.cleanup)
@@ -164,7 +169,7 @@ class WrittenTest(unittest.TestCase):
             '<RNE>S</RNE></EPISODE></CHILD>' for child, review in (
                 ('A1', '<AREVIEW><REVIEW>20/02/2024</REVIEW></AREVIEW>'), ('A2', ''))) + '</EXPSSDA903>',
             encoding='utf-8')
-        rows = list(csv.DictReader(io.StringIO(self.ask(path, '--csv'))))
+        rows = self.list_duties(path)
         self.assertEqual([(row['child'], row['due']) for row in rows], [('A2', '2024-02-22')])
         self.assertIn('return.xml: looked-after return (SSDA903)', self.ask(path, '--explain'))
 
@@ -173,24 +178,25 @@ class WrittenTest(unittest.TestCase):
         ids = ['=1+1', '+44', '-7', '@now', 'plain', 'a "b", c']
         path = self.table(['Child ID', 'Team', 'Date of referral', 'Assessment start date'],
                           *([one, '=' + one, '2023-05-02', ''] for one in ids))
-        rows = csv.DictReader(io.StringIO(self.ask(path, '--csv', *YEAR)))
+        rows = self.list_duties(path, *YEAR)
         self.assertEqual([row['child'] for row in rows], ["'=1+1", "'+44", "'-7", "'@now", 'plain', 'a "b", c'])
         groups = csv.DictReader(io.StringIO(self.ask(path, '--csv', '--measures', '--by', 'team')))
         self.assertTrue(all(row['group'][:2] in ('', "'=") for row in groups))
 
     def test_a_calendar(self):
         text = self.ask(CENSUS, '--ics').replace('\r\n ', '')
-        self.assertEqual(text.count('STATUS:CONFIRMED'), 4)
+        # One event says what was not checked.
+        self.assertEqual(text.count('STATUS:CONFIRMED'), 1 + 4)
         self.assertIn('SUMMARY:Overdue: Meeting (child C-07)', text)
         self.assertIn('DTSTART;VALUE=DATE:20240410', text)
         self.assertEqual(text.count('BEGIN:VALARM'), 1)
 
     def events(self, heading, row, *arguments):
-        """By UID: the status and the words of each event."""
+        """By UID: the status and the words of each event about a child."""
         text = self.ask(self.table(heading, row), '--ics', *arguments).replace('\r\n ', '')
         found = [dict(line.partition(':')[::2] for line in event.split('BEGIN:VALARM')[0].splitlines())
                  for event in text.split('BEGIN:VEVENT')[1:]]
-        return {event['UID']: (event['STATUS'], event['SUMMARY']) for event in found}
+        return {event['UID']: (event['STATUS'], event['SUMMARY']) for event in found if '(child ' in event['SUMMARY']}
 
     def test_a_later_calendar_takes_back_what_is_done(self):
         cases = ['Child ID', 'Referral date', 'Assessment start', 'Assessment completed']

@@ -52,7 +52,8 @@ class LargeTest(CommandTest):
         self.write_children(2000)
         self.assertEqual(len(set(re.findall(r'\bC\d+\b', self.text(*CASELOAD, '--overdue')))), 2000)
         lines = self.text(*CASELOAD, '--ics').splitlines()
-        self.assertEqual((lines[0], lines.count('BEGIN:VEVENT'), lines[-1]), ('BEGIN:VCALENDAR', 2000, 'END:VCALENDAR'))
+        # One more event says what was not checked.
+        self.assertEqual((lines[0], lines.count('BEGIN:VEVENT'), lines[-1]), ('BEGIN:VCALENDAR', 2001, 'END:VCALENDAR'))
 
     def test_a_full_disk_is_an_error(self):
         self.write_actions(1500)

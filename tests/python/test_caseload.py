@@ -115,7 +115,7 @@ class CaseloadTest(unittest.TestCase):
         self.assertEqual((published['to'], published['threshold']), ('2024-03-31', 5))
         self.assertIn(None, [measure['numerator'] for measure in published['measures']])
         text = self.caseload.to_icalendar(10, datetime.datetime(2024, 4, 2, 9, 0))
-        self.assertEqual(text.count('STATUS:CONFIRMED'), 4)
+        self.assertEqual(text.count('STATUS:CONFIRMED'), 1 + 4)  # One event says what was not checked.
 
     def test_workbook(self):
         for threshold, names_children in ((0, True), (6, False)):
