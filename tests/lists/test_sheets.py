@@ -59,9 +59,10 @@ class Caseload(FolderTest):
         return sorted(folder.iterdir())
 
     def test_only_a_cell_that_says_so_shows_that_a_child_was_seen(self):
-        for seen, is_late in ('t', False), ('f', True), ('maybe', True):
-            rows = safeguard.Caseload(self.write_visits(seen), year=TODAY).overdue
-            self.assertEqual(date(2026, 11, 18) in [row['due'] for row in rows], is_late, seen)  # 6 weeks
+        for seen, is_late, may_be_due in ('t', False, False), ('f', True, False), ('maybe', False, True):
+            caseload = safeguard.Caseload(self.write_visits(seen), year=TODAY)
+            self.assertEqual(date(2026, 11, 18) in [row['due'] for row in caseload.overdue], is_late, seen)  # 6 weeks
+            self.assertEqual('1 duty that may be due' in json.dumps(caseload.answer['unknown']), may_be_due, seen)
 
     def test_csv_warns_of_a_cell_that_cannot_be_read(self):
         for seen, warns in ('f', False), ('maybe', True):
