@@ -686,6 +686,9 @@ count_swallowed_rows (Reader *self, const SafeguardExtractRow *row)
   if (last == NULL || (last->fault == NULL && !is_date (last, self->table.columns[AT])))
     return 0;
 
+  /* After a correct note, the cells of its own row make the last line wider than the table. */
+  gboolean ends_as_row
+      = last->n_fields == self->table.names->len && is_inner_row (self, below, last);
   guint n_rows = 0;
 
   for (guint i = 0; i < n; i++)
@@ -693,7 +696,7 @@ count_swallowed_rows (Reader *self, const SafeguardExtractRow *row)
       const SafeguardExtractRow *line = safeguard_extract_get_row (below, i);
 
       n_rows += is_inner_row (self, below, line)
-                && (n_rows > 0 || could_end_within (self, row, line->line));
+                && (n_rows > 0 || ends_as_row || could_end_within (self, row, line->line));
     }
 
   return n_rows;
