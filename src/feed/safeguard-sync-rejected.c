@@ -67,6 +67,20 @@ find_date (const SafeguardSync *sync, const SafeguardSyncRow *row, gboolean may_
 
 /* --- a "yes" that only a rejected row had */
 
+/* Whether @value, which answers @fact, may be the correction of an answer that could not be read.
+ * A "yes" that already counted is not, and nor is an unrelated "no". */
+static gboolean
+settles_guess (const SafeguardSyncRow *row, const SafeguardField *fact, const SafeguardNode *value)
+{
+  const char *field = safeguard_sync_row_peek_mark (row)->field;
+  g_autofree char *rejected = field != NULL ? safeguard_name_to_id (field) : NULL;
+
+  return g_strcmp0 (rejected, fact->name) == 0
+         || (read_answer (value) == 1
+             && read_answer (safeguard_event_peek_field (row->logged->version, fact->name)) != 1
+             && !safeguard_node_list_has (get_rule ("may-end-work"), fact->name));
+}
+
 gboolean
 safeguard_sync_is_blanked_fact (const SafeguardSync *self,
                                 const SafeguardSyncRow *row,
@@ -90,7 +104,9 @@ safeguard_sync_is_blanked_fact (const SafeguardSync *self,
       g_autofree char *name = safeguard_name_to_id (value->key);
       const SafeguardField *given = safeguard_fields_find (form, name);
 
-      if (given == fact || (is_guess && given != NULL && given->type == SAFEGUARD_FIELD_ANSWER))
+      if (given == fact
+          || (is_guess && given != NULL && given->type == SAFEGUARD_FIELD_ANSWER
+              && settles_guess (row, given, value)))
         return FALSE;
     }
 

@@ -71,6 +71,17 @@ class Corrections(unittest.TestCase):
                 self.assertFalse(feed.send(PLAN, f'1 {blanked}', accept=['r9']).danger)
                 self.assertFalse(feed.send(PLAN, f'1 {blanked}').danger)
 
+    def test_an_unrelated_answer_does_not_settle_a_rejected_sign_of_harm(self):
+        for rejected, other in (('at=2026-13-45 signs-of-harm', 'neglect=no'),
+                                ('at=2026-13-45 signs-of-harm', 'young-carer'),
+                                ('neglect="ye s"', 'significant-harm=no')):
+            with self.subTest(rejected=rejected, other=other):
+                corrected = PLAN, f'1 facts {other}'
+                feed = Feed(PLAN, f'1 facts {rejected} {other}').send(*corrected)
+                self.assertEqual((feed.having('blanked'), feed.work),
+                                 ({'r9'}, Feed(PLAN, f'1 facts signs-of-harm {other}').work))
+                self.assertEqual(feed.send(*corrected, accept=['r9']).work, Feed(*corrected).work)
+
     def test_a_rejected_row_that_is_answered_or_split_needs_nobody(self):
         for rejected, corrected in (('facts immediate-danger age=old', 'facts immediate-danger=no'),
                                     ('facts neglect=perhaps-so', 'facts neglect=no'),
