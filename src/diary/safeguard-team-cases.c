@@ -69,8 +69,16 @@ safeguard_team_cases_free (SafeguardTeamCases *self)
 const SafeguardTeamCase *
 safeguard_team_cases_find (const SafeguardTeamCases *self, const SafeguardDueRecord *record)
 {
-  return record->kind != NULL ? g_hash_table_lookup (self->by_name, record)
-                              : g_hash_table_lookup (self->fed_by_id, record->id);
+  return record->kind != NULL ? g_hash_table_lookup (self->by_name, record) : NULL;
+}
+
+SafeguardTeamCase *
+safeguard_team_cases_find_fed (SafeguardTeamCases *self, const SafeguardFedName *name)
+{
+  SafeguardDueRecord record = {name->id, name->kind, name->area};
+
+  return name->kind != NULL ? g_hash_table_lookup (self->by_name, &record)
+                            : g_hash_table_lookup (self->fed_by_id, name->id);
 }
 
 gboolean
@@ -309,7 +317,8 @@ safeguard_team_cases_add (SafeguardTeamCases *self, const SafeguardKeptRecord *r
       g_ptr_array_add (self->all, one);
       g_hash_table_insert (self->by_name, &one->record, one);
       if (one->is_fed)
-        g_hash_table_insert (self->fed_by_id, (gpointer)one->record.id, one);
+        g_hash_table_insert (self->fed_by_id, (gpointer)one->record.id,
+                             g_hash_table_contains (self->fed_by_id, one->record.id) ? NULL : one);
     }
   one->is_open |= safeguard_result_get_status (result) != SAFEGUARD_RECORD_STATUS_CLOSED;
   one->n_unchecked_tasks = MAX (one->n_unchecked_tasks, n_unchecked);

@@ -64,7 +64,7 @@ struct _SafeguardTeamCases
   GStringChunk *texts;
   GPtrArray *all; /* of SafeguardTeamCase */
   GHashTable *by_name;
-  GHashTable *fed_by_id;
+  GHashTable *fed_by_id;  /* has NULL for an id that several fed records share */
   GHashTable *team_names; /* from a team's key to the first spelling of its name */
   /* Whether any typed record, and any fed one, already existed on the last working day. */
   gboolean had_typed, had_fed;
@@ -74,9 +74,12 @@ SafeguardTeamCases *safeguard_team_cases_new (void);
 void safeguard_team_cases_free (SafeguardTeamCases *self);
 /* @record is a stored one that still has its result. */
 void safeguard_team_cases_add (SafeguardTeamCases *self, const SafeguardKeptRecord *record);
-/* Returns NULL if no such record was read. With no kind, it finds a fed record. */
+/* Returns NULL if no such record was read. */
 const SafeguardTeamCase *safeguard_team_cases_find (const SafeguardTeamCases *self,
                                                     const SafeguardDueRecord *record);
+/* The same, but a @name with no kind finds the only fed record that has its id. */
+SafeguardTeamCase *safeguard_team_cases_find_fed (SafeguardTeamCases *self,
+                                                  const SafeguardFedName *name);
 /* Whether there was a list to compare @one with. Nothing is new on the first morning. */
 gboolean safeguard_team_cases_can_compare (const SafeguardTeamCases *self,
                                            const SafeguardTeamCase *one);
@@ -93,8 +96,8 @@ gboolean safeguard_item_needs_action (const SafeguardItemParts *item);
 GArray *safeguard_gone_work_list (SafeguardTeamCases *cases,
                                   SafeguardAreaRecord *record,
                                   SafeguardResult *result);
-/* Adds a line of kept work to each open case that has one of the @ids, unless it has that line. */
-void safeguard_gone_work_add_omitted (SafeguardTeamCases *cases, const GPtrArray *ids);
+/* Adds a line of kept work to each open case in @names, unless it has that line. */
+void safeguard_gone_work_add_omitted (SafeguardTeamCases *cases, const GPtrArray *names);
 
 /* --- safeguard-team-list.c */
 

@@ -312,9 +312,9 @@ add_row (const Grouping *self, const SafeguardDueRow *row)
       && (unread->has_danger || unread->urgent_task != NULL))
     return;
 
-  const SafeguardTeamCase *one = row->record.kind != NULL || (unread != NULL && unread->is_unstored)
-                                     ? safeguard_team_cases_find (self->cases, &row->record)
-                                     : NULL;
+  const SafeguardTeamCase *one = unread != NULL && unread->fed != NULL
+                                     ? safeguard_team_cases_find_fed (self->cases, unread->fed)
+                                     : safeguard_team_cases_find (self->cases, &row->record);
   const SafeguardDoubt *doubt = one != NULL ? safeguard_doubts_find (one->doubts, row) : NULL;
 
   if (is_query (self, row, one))

@@ -176,6 +176,27 @@ class File(ListTest):
         self.sync(omitted, '--accept', 'c1')
         self.assertEqual(list_kept(), [])
 
+    def test_a_child_with_the_same_id_in_another_area_is_not_involved(self):
+        def sync(area, content, status=0):
+            self.file('rows.csv', content)
+            command = [area if word == 'leeds' else word for word in self.make_command(folder=f'cases/{area}')]
+            self.assertEqual(self.run_command(*command)[0], status)
+
+        def list_teams():
+            return json.loads(self.run_command('show', 'cases/kent', 'cases/medway', '--by', 'team',
+                                               '--at', f'{DAY}T08:00', '--json')[1])['teams']
+
+        (self.folder / 'cases').mkdir()
+        rows = [*ROWS, *(f'c{n},a,referral-received,2026-12-01,,,South' for n in range(3, 7))]
+        sync('kent', join_lines(*rows))
+        sync('medway', join_lines(HEAD, 'c1,a,referral-received,2026-12-01,,,Chatham'))
+        before = [team['children'] for team in list_teams() if team['team'] == 'Chatham']
+        sync('kent', join_lines(HEAD, *rows[2:]), status=1)
+        self.assertEqual([(team['team'], one['record']) for team in list_teams() for one in team['gone']],
+                         [('North', 'c1')])
+        sync('kent', join_lines(*rows, 'c1,x,facts,2026-12-07,,yes,North') + 'c2,y', status=1)
+        self.assertEqual([team['children'] for team in list_teams() if team['team'] == 'Chatham'], before)
+
     def test_first_loads_at_once_all_succeed(self):
         self.file('rows.csv', join_lines(HEAD, *(f'c{n},a,referral-received,2026-12-01,,,North' for n in range(60))))
         processes = [subprocess.Popen([PROGRAM, *self.make_command('--json')], cwd=self.folder, stdout=subprocess.PIPE)
@@ -214,7 +235,15 @@ class File(ListTest):
                 self.assertEqual(self.read_rows('c1')['n']['text'], text)
                 shutil.rmtree(self.folder / 'cases')
 
-    def test_nor_does_one_that_may_have_taken_in_a_row_but_its_danger_is_shown(self):
+    def test_an_open_quotation_mark_does_not_give_a_child_anothers_danger(self):
+        self.sync(join_lines(*ROWS))
+        report = self.sync(join_lines(*ROWS, 'c1,n,note,2026-12-07,"Mum said',
+                                      'c2,x,facts,2026-12-07,5 ft 2",yes,North'), status=1)
+        self.assertEqual(set(self.read_rows('c1')), {'a'})
+        self.assertIn('line 5', report['in_danger'])
+        self.assertNotIn('c1', report['in_danger'])
+
+    def test_a_note_does_not_hold_the_night_if_it_may_have_taken_in_a_row_but_its_danger_is_shown(self):
         self.sync(join_lines(*ROWS))
         report = self.sync(join_lines(*ROWS, 'c1,n,note,2026-12-07,"Mum said,,North',
                                       'c2,x,facts,2026-12-07,5 ft 2",yes,North',
