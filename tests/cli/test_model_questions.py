@@ -80,6 +80,19 @@ class ModelQuestionsTest(CommandTest):
             self.assertEqual(answer['next'], key)
             self.assertTrue(asked[key]['problem'], key)
 
+    def test_saved_answers_with_a_short_telephone_number_still_open(self):
+        def save(changes):
+            saved = {'safeguard-pack-answers': 1, 'answers': {'start': 'model', **TYPICAL, **changes}}
+            return 'policy', 'new', '--answers', self.file('hull.answers', json.dumps(saved))
+
+        pack = yaml.safe_load(self.text(*save({'at-night': '101'})))
+        self.assertEqual(str(pack['contacts']['at-night']['telephone']), '101')
+        for key, number in ('at-night', '999'), ('at-night', '116'), ('by-day', '101'):
+            with self.subTest(key=key, number=number):
+                asked = self.interview({**TYPICAL, key: number})[1]
+                self.assertEqual([one['key'] for one in asked.values() if one['problem']], [key])
+                self.assert_refused(list(save({key: number})), 'wrong-value', key)
+
     def test_an_answer_that_does_not_fit_the_earlier_ones(self):
         for answers, key in (
             ({'executive-quorum': 'a majority of the members'}, 'executive-size'),

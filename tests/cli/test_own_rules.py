@@ -188,6 +188,9 @@ class OwnRulesTest(CommandTest):
                 self.assertEqual(written['funding'], {'notice': {'months': 6}})
                 self.assertFalse({'contacts', 'thresholds', 'governance', 'timescales'} & set(written))
 
+    def test_the_number_out_of_hours_can_be_101_but_not_999(self):
+        self.assertEqual([problems(self.adopt({'at-night': number})) for number in ('101', '999')], [[], ['at-night']])
+
     def test_the_later_of_two_conflicting_answers_is_rejected(self):
         both = [('level-1-name', 'Help'), ('level-3-name', 'Help')]
         for order in (both, both[::-1]):

@@ -30,7 +30,7 @@ screens:
     title: Who to contact
     questions:
       - {key: by-day, read: full-telephone, skip: true, ask: "What is the telephone number of the front door?"}
-      - {key: at-night, read: full-telephone, skip: true, ask: "What is the telephone number outside office hours?"}
+      - {key: at-night, read: telephone, skip: true, ask: "What is the telephone number outside office hours?"}
 
   - id: levels
     title: Levels of need

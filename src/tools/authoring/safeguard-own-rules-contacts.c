@@ -73,8 +73,9 @@ add_contact (SafeguardOwnForm *self, const GArray *rules, const Contact *contact
 
   safeguard_own_form_add_row (self, contact->id, contact->label, rule != NULL ? rule->pack : NULL);
 
-  const char *number
-      = ASK (contact->id, "Phone number", .read = safeguard_reply_read_full_telephone);
+  const char *number = ASK (contact->id, "Phone number",
+                            .read = contact == &contacts[1] ? safeguard_reply_read_telephone
+                                                            : safeguard_reply_read_full_telephone);
   const char *name = ASK (PRINT ("%s-name", contact->id), "Name of the team or post",
                           .current = contact->name, .read = safeguard_reply_read_text);
   const char *hours
