@@ -53,6 +53,18 @@ function suggestsLess({events}, note) {
 const keyOf = ({id, field}) => field ? `${id}/${field}` : id;
 
 /**
+ * Whether a later entry with the same time has replaced an answer. If that answer were entered again, it would count as the latest.
+ * @param {StoredEvent[]} later
+ * @param {StoredEvent} event
+ * @param {string} name
+ */
+function isReplaced(later, event, name) {
+  // Either entry may have a date but no time.
+  const tied = later.filter(({at}) => String(at).startsWith(String(event.at)) || String(event.at).startsWith(String(at)));
+  return tied.some(other => event[name] === 'yes' ? other.type === event.type && other[name] === 'no' : name in other);
+}
+
+/**
  * Takes back some facts in an entry, and keeps the others. A correction leaves the old answers readable, so erasing enters the others again.
  * @param {RecordView} view
  * @param {RecordView['record']} record
@@ -61,8 +73,11 @@ const keyOf = ({id, field}) => field ? `${id}/${field}` : id;
  */
 async function takeBackFacts(view, record, event, {how, reason, chosen, kept}) {
   if (how === 'erased') {
-    const again = Object.fromEntries([...kept, 'at', 'recorded-by'].filter(name => name in event).map(name => [name, event[name]]));
-    return (await record.add(event.type, again)).erase(event.id, reason, view.author);
+    const later = [...view.events.slice(view.events.indexOf(event) + 1),
+      ...record.events.slice(view.record.events.length).filter(({type}) => type === REVIEW)];
+    const current = kept.filter(name => !isReplaced(later, event, name));
+    const again = Object.fromEntries([...current, 'at', 'recorded-by'].filter(name => name in event).map(name => [name, event[name]]));
+    return (current.length > 0 ? await record.add(event.type, again) : record).erase(event.id, reason, view.author);
   }
   /** @param {string} name */
   const noAnswer = name => view.schemas[event.type].properties[name].oneOf?.some(choice => choice.enum[0] === 'unknown') ? 'unknown' : '';
