@@ -71,10 +71,14 @@ export function officeScreen(tools, makeView) {
   let date = '';
   const today = () => tools.now().slice(0, 10);
 
+  // Settles once every file that was added has been read, and the latest update has finished.
+  /** @type {Promise<unknown>} */
   let refreshed = Promise.resolve();
+  /** @type {Promise<unknown>} */
+  let filesRead = Promise.resolve();
 
   const refresh = (focus = false) => {
-    refreshed = update([], focus).catch(tools.fail);
+    refreshed = Promise.all([filesRead, update([], focus).catch(tools.fail)]);
   };
   /** @param {File[]} files @param {boolean} [areReturns] */
   const add = (files, areReturns) => {
@@ -176,6 +180,13 @@ export function officeScreen(tools, makeView) {
   async function open(given, areReturns) {
     if (given.length === 0)
       return;
+    const read = readFiles(given, areReturns);
+    refreshed = filesRead = Promise.allSettled([filesRead, read]);
+    await read;
+  }
+
+  /** @param {File[]} given @param {boolean} [areReturns] */
+  async function readFiles(given, areReturns) {
     // A request that is under way no longer has all the files.
     requests++;
     node.setAttribute('aria-busy', 'true');
