@@ -47,6 +47,7 @@ ROUTES = {
         f'{COUNCIL}; referral-received; facts neglect; referral-decided',
         f'{COUNCIL}; became-looked-after placement-type=parent-before-assessment; care-order-made',
         f'{NEED}; legal-status-changed legal-status=pre-proceedings',
+        'facts record-keeper=social-worker age=17; became-care-leaver full-duties=yes',
         f'{routes.SCHOOL_PLAN}; facts excluded-from-school', f'{SCHOOL}; first-day-absent',
         f'*{SCHOOL} neglect; {ACTIONS}'],
     'incident': [
