@@ -66,8 +66,8 @@ columns:
       D1: [Freeing order granted, Freeing order]
       E1: [Placement order granted, Placement order]
       J1: [Remanded to local authority accommodation or to youth detention accommodation]
-      J2: [Placed in local authority accommodation under PACE 1989]
-      J3: [Sentenced to Youth Rehabilitation Order with residence or intensive fostering requirement]
+      J2: []
+      J3: []
       L1: [Police protection, Under police protection, Under police protection and in local authority accommodation]
       L2: [Emergency protection order, Emergency protection order (EPO), EPO]
       L3: [Under child assessment order and in local authority accommodation]
@@ -102,17 +102,17 @@ columns:
       E4B: []
       E5: []
       E6: []
-      E7: [Transferred to residential care funded by adult social services]
-      E8: [Period of being looked after ceased for any other reason]
+      E7: [Transferred to residential care funded by adult social services, Transferred to residential care funded by adult social care services]
+      E8: [Period of being looked after ceased for any other reason (where none of the other reasons apply)]
       E9: [Sentenced to custody]
       E11: [Adopted - application for an adoption order unopposed]
       E12: [Adopted - consent dispensed with by the court]
       E13: []
       E14: [Accommodation on remand ended]
-      E15: [Age assessment determined child is aged 18 or over]
+      E15: []
       E16: [Child moved abroad]
       E17: []
-      E41: [Residence order or child arrangements order granted]
+      E41: [Residence order or child arrangement order granted]
       E45: []
       E46: []
       E47: []
@@ -122,13 +122,13 @@ columns:
     if-unknown: Visits are treated as due every six weeks
     is-national: true
     values:
-      {A3: [], A4: [], A5: [], A6: [], H5: [], K1: [Secure children's homes], K2: [Children's homes], K3: [Supported accommodation],
-       P1: [Placed with own parents, Placed with own parent(s) or other person(s) with parental responsibility], P2: [Independent living],
+      {A3: [], A4: [], A5: [], A6: [], H5: [], K1: [Secure children's homes], K2: [Children's homes subject to Children's Homes Regulations], K3: [],
+       P1: [Placed with own parent(s) or other person(s) with parental responsibility], P2: [],
        P3: [Residential employment], R1: [Residential care home], R2: [], R3: [Family centre or mother and baby unit],
        R5: [Young offender institution (YOI)], S1: [], T0: [], T1: [], T2: [], T3: [], T4: [],
        U1: [Foster placement with relative(s) or friend(s) - long term fostering], U2: [], U3: [],
        U4: [Foster placement with other foster carer(s) - long term fostering], U5: [], U6: [],
-       Z1: [Other placements], Z11: [], Z12: [], Z13: [], Z14: []}
+       Z1: [], Z11: [], Z12: [], Z13: [], Z14: []}
   clah_health_check_type:
     affects: health assessments
     if-unknown: It is not counted, so a health assessment may be due
