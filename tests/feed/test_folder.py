@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """`sync_folder()` runs the command's night, and a request alone cannot."""
 import json
+import os
 import pathlib
 import tempfile
 import unittest
@@ -28,6 +29,13 @@ class FolderTest(unittest.TestCase):
         self.assertEqual((report['created'], report['in_danger']), (8, ['c0']))
         tasks = work(area().load((self.folder / 'c1.json').read_text()))
         self.assertEqual(tasks & {'core-group', 'first-review-conference'}, {'first-review-conference'})
+
+    def test_a_draft_of_codes(self):
+        tables = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT'], 'examples', 'files', 'ssd-tables')
+        leeds = safeguard.Area.open('leeds', now='2026-11-09T02:00')
+        for wanted in True, False:
+            report = leeds.sync_folder(tables, self.folder, live_from='2026-11-09', dry_run=True, draft_codes=wanted)
+            self.assertEqual('means' in report.get('draft_codes', ''), wanted)
 
     def test_a_first_load_is_history_but_a_later_child_brings_news(self):
         old = [f'{row},' for row in ROWS[1:]]

@@ -53,6 +53,7 @@ test('a folder is synced, and a fed record is copied to a typed one', async () =
     assert.throws(() => area.syncFolder(file, cases, {kind: 'concern'}), error => error.danger !== null);
     assert.deepEqual([area.syncFolder(file, cases, {...options, dryRun: true}).created, fs.existsSync(cases)], [1, false]);
     assert.deepEqual(area.syncFolder(file, cases, options).in_danger, ['c1']);
+    assert.throws(() => area.syncFolder(file, cases, {draftCodes: true}), /only a folder of tables has codes/);
     const typed = area.loadFile(path.join(cases, 'c1.json')).toTyped();
     assert.equal(typed.evaluate().summary.danger, true);
     typed.add('immediate-danger-ended');
