@@ -84,7 +84,7 @@ look_back_for_picture (Content *self)
          .days = {safeguard_financial_year_begin (year), safeguard_financial_year_end (year)}};
 
   if (self->picture_before == NULL && self->picture_gap == NULL)
-    self->picture_before = safeguard_caseload_for_period (caseload, &said, &self->picture_gap);
+    self->picture_before = safeguard_caseload_count_period (caseload, &said, &self->picture_gap);
 }
 
 /* --- tables */

@@ -303,7 +303,6 @@ def due_in_records(children, day):
 
 class Agreement(unittest.TestCase):
     def test_a_caseload_agrees_with_stored_records(self):
-        """A caseload makes no records, because that would be too slow."""
         children = [child for child in history.as_at(history.invent(1, 400), MARCH)
                     if (child.cases[-1].end or MARCH) >= QUARTER.first]
         with tempfile.TemporaryDirectory() as folder:

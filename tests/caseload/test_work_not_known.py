@@ -1,11 +1,13 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """A caseload's headline never counts no overdue work while some work is not known."""
+import csv
 import json
 import os
 import pathlib
 import subprocess
 import tempfile
 import unittest
+import zipfile
 
 HEADINGS = 'Child ID,Referral date,Assessment start date,Assessment completion date\n'
 OPEN = '1001,02/10/2025,02/10/2025,\n1002,20/10/2025,20/10/2025,\n'
@@ -53,6 +55,41 @@ class HeadlineTest(unittest.TestCase):
         done = subprocess.run([os.environ['SAFEGUARD'], 'caseload', path, '--json', '--year', '2025-10-31'],
                               capture_output=True, check=False, encoding='utf-8')
         self.assertIn('0 overdue', json.loads(done.stdout)['summary']['short'])
+
+
+class SavedListTest(unittest.TestCase):
+    def run_caseload(self, text, *words):
+        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (self.folder / 'file').write_text(text, encoding='utf-8')
+        return subprocess.run([os.environ['SAFEGUARD'], 'caseload', 'file', *words], cwd=self.folder,
+                              capture_output=True, check=True, encoding='utf-8-sig').stdout
+
+    def list_children(self, text, *words):
+        rows = csv.DictReader(self.run_caseload(text, '--overdue', '--csv', *words).splitlines())
+        return [(row['child'], row['state']) for row in rows if row['child']]
+
+    def test_a_start_that_cannot_be_used(self):
+        for start in '31/06/2025', '02/06/2092':
+            text = f'{HEADINGS}{DONE}1004,{start},{start},\n1005,02/06/2025,02/06/2025,\n'
+            self.assertEqual(self.list_children(text, '--year', '2025-12-31'),
+                             [('1005', 'overdue'), ('1004', 'incomplete')])
+
+    def test_work_after_the_latest_date(self):
+        self.assertEqual(self.list_children(HEADINGS + DONE + OPEN), [('1001', 'incomplete'), ('1002', 'incomplete')])
+
+    def test_a_census_names_only_the_child_who_has_the_date(self):
+        child = ('<Child><ChildIdentifiers>{}</ChildIdentifiers><CINdetails><CINreferralDate>{}</CINreferralDate>'
+                 '<ReferralNFA>true</ReferralNFA></CINdetails></Child>')
+        children = [child.format('<LAchildID>A</LAchildID>', '2025-06-02'), child.format('', '2025-06-31'),
+                    child.format('<LAchildID>B</LAchildID>', '2025-06-31')]
+        census = f'<Message><Children>{"".join(children)}</Children></Message>'
+        self.assertEqual(self.list_children(census, '--year', '2025-26'), [('B', 'incomplete')])
+
+    def test_only_a_workbook_that_is_not_published_names_the_child(self):
+        for words in (), ('--publish',):
+            self.run_caseload(f'{HEADINGS}{DONE}child-4,31/06/2025,,\n', '--output', 'all.xlsx', *words)
+            with zipfile.ZipFile(self.folder / 'all.xlsx') as book:
+                self.assertEqual(any(b'child-4' in book.read(name) for name in book.namelist()), not words)
 
 
 if __name__ == '__main__':

@@ -33,6 +33,10 @@ DUTIES = {'assessment': 'assessment', 'initial-conference': 'conference', 'looke
           'short-break-first-review': 'looked-after-review', 'short-break-visit': 'looked-after-visit'}
 
 
+def ago(days):
+    return str(TODAY - datetime.timedelta(days))
+
+
 class CouncilTest(NightTest):
     """Each whole number in a row is a number of days ago."""
 
@@ -104,9 +108,16 @@ class CouncilTest(NightTest):
         (team,) = json.loads(out)['teams']
         return team['not_checked']
 
-    def read_overdue(self):
-        out = self.run_command('caseload', *(f'tables/ssd_{name}.csv' for name in COLUMNS), '--area', 'leeds',
-                               '--year', str(TODAY), '--children')[1]
+    def run_caseload(self, *words):
+        return self.run_command('caseload', *(f'tables/ssd_{name}.csv' for name in self.rows), '--area', 'leeds',
+                                '--year', str(TODAY), *words)[1]
+
+    def list_unknown_children(self):
+        rows = csv.DictReader(io.StringIO(self.run_caseload('--overdue', '--csv').lstrip('\ufeff')))
+        return {row['child'] for row in rows if row['state'] == 'incomplete'} - {''}
+
+    def read_overdue(self, *files):
+        out = self.run_caseload(*files, '--children')
         return {(child['child'], duty['duty'], duty['due']) for child in map(json.loads, out.splitlines())
                 for duty in child['duties'] if duty['state'] == 'overdue'}
 
@@ -121,7 +132,7 @@ class CodesTest(CouncilTest):
                          ['invo_professional_role_id', 's47e_s47_outcome_json'])
         self.assertNotIn('Ottoline', json.dumps(report))
         self.assertEqual(self.list_doubts('A'), {'initial-conference'})
-        self.assertEqual(self.read_overdue(), set())
+        self.assertEqual((self.read_overdue(), self.list_unknown_children()), (set(), {'A'}))
 
         draft = list(csv.DictReader(io.StringIO((self.folder / 'draft.csv').read_text('utf-8-sig'))))
         answers = {'Initial CPC': 'Conference', 'Ottoline Vasquez': 'worker'}
@@ -245,6 +256,65 @@ class AgreementTest(CouncilTest):
                   if status == 'overdue' and step in DUTIES}
         self.assertEqual(self.read_overdue(), listed)
         self.assertEqual({duty[:2] for duty in listed}, planted)
+        self.file('other.csv', f'Child ID,Referral date,Assessment start date,Assessment completion date\n'
+                               f'other,{ago(90)},{ago(90)},\nassessment0,{ago(900)},{ago(900)},{ago(880)}\n')
+        with_list = self.read_overdue('other.csv')
+        self.assertEqual(({duty[:2] for duty in with_list - listed}, listed - with_list),
+                         ({('other', 'assessment')}, set()))
+
+    def test_a_list_can_show_that_work_was_done(self):
+        for child in 'AB':
+            self.look_after(child, visit=50, review=200)
+        self.write()
+        self.file('other.csv', 'Child ID,Date started to be looked after,Date of last social work visit\n'
+                               f'A,{ago(400)},{ago(3)}\nB,{ago(400)},{ago(50)}\n')
+        self.assertEqual({duty[:2] for duty in self.read_overdue('other.csv')},
+                         {('A', 'looked-after-review'), ('B', 'looked-after-review'), ('B', 'looked-after-visit')})
+
+    def test_work_is_not_known_if_its_table_is_empty(self):
+        self.rows['cla_reviews'] = []
+        self.load()
+        self.assertNotIn('overdue', [row[2] for row in self.read_list()])
+        self.assertEqual((self.read_overdue(), self.list_unknown_children()), (set(), {'well-run'}))
+
+    def test_work_is_checked_without_the_referrals(self):
+        self.refer('A', 200, assessed=False)
+        self.refer('B', 200)
+        self.add('s47_enquiry', 'B', 190, 185, 'ICPC')
+        self.write()
+        expected = self.read_overdue()
+        del self.rows['cin_episodes']
+        self.assertEqual({duty[::2] for duty in self.read_overdue()}, {duty[::2] for duty in expected})
+        self.assertEqual({duty[:2] for duty in expected}, {('A', 'assessment'), ('B', 'conference')})
+
+    def test_the_measures_have_the_same_periods_of_care(self):
+        self.look_after('day-apart', episodes=[(400, 'S', 101, 'E8'), (100, 'S', '', '')])
+        self.look_after('left', episodes=[(400, 'S', 100, 'E4A')])
+        self.refer('stepped-up', 450)
+        self.add('legal_status', 'stepped-up', 400, '', 'V3')
+        self.add('legal_status', 'stepped-up', 100, '', 'V2')
+        self.add('cla_episodes', 'stepped-up', 400, 'S', 398, 'E4A', 400)
+        self.add('cla_episodes', 'stepped-up', 100, 'S', '', '', 100)
+        self.load()
+        began = {(child, row['at'][:10]) for child in ('day-apart', 'left', 'stepped-up')
+                 for key, row in self.read_rows(child).items() if key.startswith('care-2')}
+        self.assertEqual(began, {('day-apart', ago(400)), ('left', ago(400)), ('stepped-up', ago(100))})
+        counts = {row['id']: row['number'] for row in json.loads(self.run_caseload('--json'))['activity']['rows']
+                  if 'by' not in row}
+        self.assertEqual([counts[name] for name in ('looked-after', 'care-started', 'care-ended')], [3, 1, 1])
+
+
+class WorkerTest(CouncilTest):
+    def test_the_next_working_day_is_after_the_bank_holidays(self):
+        for child, start in ('tuesday', '2026-12-29'), ('wednesday', '2026-12-30'):
+            self.look_after(child)
+            self.rows['involvements'][-1][2] = '2026-12-23'
+            self.add('involvements', child, start, '', 'CW', 'South')
+        self.write()
+        self.run_command('sync', 'tables', 'cases', '--area', 'leeds', '--at', '2026-12-24T02:00', '--live-from',
+                         '2026-12-24')
+        self.assertEqual([any(key.startswith('no-worker') for key in self.read_rows(child))
+                          for child in ('tuesday', 'wednesday')], [False, True])
 
 
 if __name__ == '__main__':

@@ -105,6 +105,7 @@ test('a thousand rows on paper, long names and formulas', async () => {
   await page.getByRole('heading', {name: /^It is not known whether 1,000 tasks were overdue/}).waitFor();
   await page.getByText('When were these files exported?').waitFor();
   assert.ok(await page.isVisible('#day'));
+  assert.ok(await page.isVisible('text=Save the overdue list'));
   await showCaseloadOn(page, '2024-03-31');
   await page.getByRole('heading', {name: /^1,000 tasks were overdue on .* for 1,000 children$/}).waitFor();
   assert.equal(await page.locator('.sg-list tbody tr:visible').count(), 25);

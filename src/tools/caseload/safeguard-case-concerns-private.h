@@ -52,6 +52,8 @@ gboolean safeguard_case_rows_keep_concern (SafeguardCaseRows *rows,
 gboolean safeguard_case_rows_add_concerns (SafeguardCaseRows *rows, GError **error);
 /* Says which records' work may be missing, or returns NULL. (transfer full) */
 char *safeguard_case_rows_describe_omissions (const SafeguardCaseRows *rows);
+/* @self may be NULL. */
+gboolean safeguard_case_concerns_have_child (const SafeguardCaseConcerns *self, guint32 child);
 /* Whether the child has a record that needs local rules that are not loaded. @self may be NULL. */
 gboolean safeguard_case_concerns_lack_overlay (const SafeguardCaseConcerns *self, guint32 child);
 /* Copies the events of the child's record. Returns FALSE if they have no record. */
@@ -70,12 +72,12 @@ gboolean safeguard_case_concerns_have_row (const SafeguardCaseConcerns *self,
                                            const SafeguardCaseEvaluator *evaluator,
                                            guint first);
 
-/* Adds a SafeguardCaseDuty to @duties for each open task that a caseload lists. Returns the number
- * that it leaves out because they only may be late. @doubts is a record's `may_be_due`, or NULL. */
-guint safeguard_case_list_open_duties (SafeguardResult *result,
-                                       const SafeguardNode *doubts,
-                                       guint32 child,
-                                       GArray *duties);
+/* Adds a SafeguardCaseDuty to @duties for each open task that a caseload lists. If it only may be
+ * late, its state is NO_START. @doubts is a record's `may_be_due`, or NULL. */
+void safeguard_case_list_open_duties (SafeguardResult *result,
+                                      const SafeguardNode *doubts,
+                                      guint32 child,
+                                      GArray *duties);
 /* Returns NULL if the child has no record. Free it with safeguard_case_tasks_finish(). */
 GArray *safeguard_case_concerns_dup_tasks (const SafeguardCaseConcerns *self, guint32 child);
 /* Gives the open duties from index @first the dates of their tasks, and removes any that has no

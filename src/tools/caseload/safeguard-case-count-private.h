@@ -24,14 +24,16 @@ typedef struct
 
 /* Merges each child's rows, evaluates them and counts the measures. @duties gets SafeguardCaseDuty,
  * ordered by child. @tallies has one SafeguardTally in all, or one for each group in @group_of.
- * @counting may be NULL, and gets the items that the measures count. */
+ * @counting may be NULL, and gets the items that the measures count. @unknown may be NULL, and
+ * gets SafeguardUnknownWork. */
 void safeguard_case_rows_judge (SafeguardCaseRows *self,
                                 const SafeguardCaseRules *rules,
                                 const SafeguardCaseYear *year,
                                 GArray *duties,
                                 GArray *tallies,
                                 const guint32 *group_of,
-                                SafeguardCaseCounting *counting);
+                                SafeguardCaseCounting *counting,
+                                GArray *unknown);
 /* Returns the indexes of the rows, grouped by child, or NULL if they are already grouped. @starts
  * gets the position of each child's first row. Both are (transfer full). */
 guint32 *safeguard_case_rows_order (const SafeguardCaseRows *self, guint32 **starts);

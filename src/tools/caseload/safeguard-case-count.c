@@ -457,6 +457,37 @@ clear_unknown (const Counter *self, GArray *tallies)
     }
 }
 
+/* The amounts of work that the files cannot show. */
+typedef struct
+{
+  guint uncovered[SAFEGUARD_CASE_DUTY_N], gaps[SAFEGUARD_CASE_GAP_N];
+} Unknown;
+
+/* Lists the work that @child has added since @before, and then updates @before. */
+static void
+list_unknown (Unknown *before, const Unknown *after, guint32 child, GArray *list)
+{
+  static const struct
+  {
+    SafeguardCaseGap gap;
+    SafeguardCaseDutyKind duty;
+  } gaps[] = {
+      {SAFEGUARD_CASE_GAP_ASSESSMENT, SAFEGUARD_CASE_DUTY_ASSESSMENT},
+      {SAFEGUARD_CASE_GAP_REFERRAL, SAFEGUARD_CASE_DUTY_ASSESSMENT},
+      {SAFEGUARD_CASE_GAP_PLAN_STATUS, SAFEGUARD_CASE_DUTY_CONFERENCE},
+  };
+
+  if (memcmp (before, after, sizeof *after) == 0)
+    return;
+  for (SafeguardCaseDutyKind duty = 0; duty < SAFEGUARD_CASE_DUTY_N; duty++)
+    if (after->uncovered[duty] > before->uncovered[duty])
+      safeguard_unknown_work_add (list, child, duty, SAFEGUARD_UNKNOWN_NOT_COVERED);
+  for (guint i = 0; i < G_N_ELEMENTS (gaps); i++)
+    if (after->gaps[gaps[i].gap] > before->gaps[gaps[i].gap])
+      safeguard_unknown_work_add (list, child, gaps[i].duty, SAFEGUARD_UNKNOWN_NOT_COVERED);
+  *before = *after;
+}
+
 void
 safeguard_case_rows_judge (SafeguardCaseRows *self,
                            const SafeguardCaseRules *rules,
@@ -464,7 +495,8 @@ safeguard_case_rows_judge (SafeguardCaseRows *self,
                            GArray *duties,
                            GArray *tallies,
                            const guint32 *group_of,
-                           SafeguardCaseCounting *counting)
+                           SafeguardCaseCounting *counting,
+                           GArray *unknown)
 {
   /* Allocated at once, so that it can be iterated even for a child with no rows. */
   g_autoptr (GArray) rows = g_array_sized_new (FALSE, FALSE, sizeof (SafeguardCaseRow), 64);
@@ -479,14 +511,14 @@ safeguard_case_rows_judge (SafeguardCaseRows *self,
       counting,
   };
   SafeguardDayNumber reach[SAFEGUARD_CASE_DUTY_N];
-  guint n_uncovered[SAFEGUARD_CASE_DUTY_N] = {0}, n_lost[SAFEGUARD_CASE_LOST_WHOLLY + 1] = {0};
-  guint n_gaps[SAFEGUARD_CASE_GAP_N] = {0};
+  guint n_lost[SAFEGUARD_CASE_LOST_WHOLLY + 1] = {0};
+  Unknown found = {}, listed = {};
 
   SafeguardCareCounter care;
 
   safeguard_care_counter_init (&care, self, year, counting);
   care.rows = rows;
-  counter.n_uncovered = n_uncovered;
+  counter.n_uncovered = found.uncovered;
   counter.all = self;
   for (guint i = 0; i < SAFEGUARD_MEASURE_N; i++)
     counter.scopes[i] = safeguard_case_rows_find_scope (self, (SafeguardMeasureKind)i, year);
@@ -507,7 +539,9 @@ safeguard_case_rows_judge (SafeguardCaseRows *self,
       SafeguardCaseLost lost = safeguard_case_rows_gather (self, child, rows, year->to);
 
       n_lost[lost]++;
-      safeguard_case_count_gaps (rows, year, n_gaps);
+      if (lost != SAFEGUARD_CASE_LOST_NOTHING)
+        safeguard_unknown_work_add (unknown, child, SAFEGUARD_CASE_DUTY_N, SAFEGUARD_UNKNOWN_LOST);
+      safeguard_case_count_gaps (rows, year, found.gaps);
       counter.judge.child = child;
       counter.tally
           = &g_array_index (tallies, SafeguardTally, group_of != NULL ? group_of[child] : 0);
@@ -522,6 +556,7 @@ safeguard_case_rows_judge (SafeguardCaseRows *self,
       care.is_lost = lost == SAFEGUARD_CASE_LOST_WHOLLY;
       care.tally = counter.tally;
       safeguard_care_count_child (&care);
+      list_unknown (&listed, &found, child, unknown);
     }
   clear_unknown (&counter, tallies);
 
@@ -533,6 +568,6 @@ safeguard_case_rows_judge (SafeguardCaseRows *self,
   self->unreliable = unreliable;
   self->n_lost = n_lost[SAFEGUARD_CASE_LOST_WHOLLY];
   self->n_partly_lost = n_lost[SAFEGUARD_CASE_LOST_PARTLY];
-  memcpy (self->n_gaps, n_gaps, sizeof n_gaps);
-  memcpy (self->n_uncovered, n_uncovered, sizeof n_uncovered);
+  memcpy (self->n_gaps, found.gaps, sizeof found.gaps);
+  memcpy (self->n_uncovered, found.uncovered, sizeof found.uncovered);
 }

@@ -112,6 +112,9 @@ safeguard_case_rows_count_unread_start (SafeguardCaseRows *self,
         || field == SAFEGUARD_CASE_FIELD_CARE || field == SAFEGUARD_CASE_FIELD_CARE_EPISODE;
   guint64 position = (guint64)spot->line << 32 | spot->row;
 
+  if (starts_duty && self->current < self->ids->len)
+    safeguard_unknown_work_add (self->unknown_work, self->current, SAFEGUARD_CASE_DUTY_N,
+                                SAFEGUARD_UNKNOWN_START);
   if (!starts_duty || (self->n_unread_starts > 0 && position == self->last_unread_start))
     return;
   self->n_unread_starts++;

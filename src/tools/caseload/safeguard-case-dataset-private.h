@@ -163,6 +163,9 @@ gboolean safeguard_dataset_table_take_row (SafeguardDatasetTable *self,
 const char *safeguard_dataset_table_find_name (const SafeguardDatasetTable *self,
                                                SafeguardCaseField field,
                                                const char *text);
+/* Marks each row for an episode of care with its position in a period of care or a series of short
+ * breaks. Call it once the dates of birth are known. It sorts the history. */
+void safeguard_dataset_mark_periods (SafeguardCaseRows *rows);
 /* Reads the rows of one table. This is in safeguard-case-table.c. */
 gboolean safeguard_case_rows_read_dataset_table (SafeguardCaseRows *self,
                                                  SafeguardDatasetTable *table,

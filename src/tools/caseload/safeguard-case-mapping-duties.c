@@ -184,19 +184,6 @@ find_need_for_worker (const SafeguardCaseMapping *self, const SafeguardSpan *las
   return since;
 }
 
-static SafeguardDayNumber
-find_next_weekday (SafeguardDayNumber day)
-{
-  GDate date;
-
-  g_date_clear (&date, 1);
-  do
-    g_date_set_julian (&date, ++day);
-  while (g_date_get_weekday (&date) > G_DATE_FRIDAY);
-
-  return day;
-}
-
 /* Since when the child has needed a worker and had none, or 0. */
 static SafeguardDayNumber
 find_lack_of_worker (const SafeguardCaseMapping *self, const SafeguardSpan *last_case)
@@ -206,7 +193,7 @@ find_lack_of_worker (const SafeguardCaseMapping *self, const SafeguardSpan *last
   if (since == 0 || !is_recorded (self, KIND (ALLOCATION)))
     return 0;
   FOREACH_EPISODE (allocation, BOOKED_ALLOCATION)
-    if (allocation->from <= find_next_weekday (self->all->today))
+    if (allocation->from <= self->next_working_day)
       return 0;
   FOREACH_EPISODE (allocation, ALLOCATION)
     {

@@ -20,43 +20,27 @@ typedef struct
   SafeguardArea *area;
   SafeguardSource source;
   SafeguardDayNumber reach[SAFEGUARD_CASE_DUTY_N];
+  guint16 *other_duties; /* see safeguard_case_rows_find_other_duties() */
 } Reader;
 
 static void
 clear_reader (Reader *self)
 {
   g_clear_object (&self->area);
+  g_free (self->other_duties);
   safeguard_source_clear (&self->source);
 }
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Reader, clear_reader)
-
-static gboolean
-has_only_tables (const SafeguardCaseRows *rows)
-{
-  for (guint i = 0; i < rows->files->len; i++)
-    {
-      const SafeguardCaseFile *file = rows->files->pdata[i];
-
-      if (file->source != SAFEGUARD_CASE_SOURCE_SSD && file->end_row > file->first_row)
-        return FALSE;
-    }
-
-  return rows->history != NULL && rows->concerns == NULL;
-}
 
 /* Unlike a sync, a caseload can be given only a few of the tables. */
 static gboolean
 can_check (const SafeguardCaseRows *rows, SafeguardCaseLimit limit)
 {
   static const guint32 needs[SAFEGUARD_CASE_DUTY_N] = {
-      [DUTY (ASSESSMENT)] = HELD (REFERRAL) | HELD (ASSESSMENT),
-      [DUTY (CONFERENCE)] = HELD (REFERRAL),
-      [DUTY (PLAN_REVIEW)] = HELD (PLAN_REVIEW),
-      [DUTY (CARE_REVIEW)] = HELD (CARE_REVIEW),
-      [DUTY (CARE_VISIT)] = HELD (CARE_VISIT),
-      [DUTY (PLAN_VISIT)] = HELD (PLAN_VISIT),
-      [DUTY (NEED_VISIT)] = HELD (NEED_VISIT),
+      [DUTY (ASSESSMENT)] = HELD (ASSESSMENT),   [DUTY (PLAN_REVIEW)] = HELD (PLAN_REVIEW),
+      [DUTY (CARE_REVIEW)] = HELD (CARE_REVIEW), [DUTY (CARE_VISIT)] = HELD (CARE_VISIT),
+      [DUTY (PLAN_VISIT)] = HELD (PLAN_VISIT),   [DUTY (NEED_VISIT)] = HELD (NEED_VISIT),
   };
   SafeguardCaseDutyKind kind = safeguard_case_limit_get_duty (limit);
 
@@ -65,6 +49,24 @@ can_check (const SafeguardCaseRows *rows, SafeguardCaseLimit limit)
              || safeguard_case_rows_has_fields_for (rows, SAFEGUARD_CASE_KNOWS_COMPLETIONS))
          && (kind != DUTY (CONFERENCE)
              || safeguard_case_rows_has_fields_for (rows, SAFEGUARD_CASE_KNOWS_CONFERENCES));
+}
+
+static gboolean
+uses_record (const Reader *self, guint32 child, SafeguardCaseLimit limit)
+{
+  return can_check (self->caseload->rows, limit)
+         && (self->other_duties == NULL
+             || (self->other_duties[child] >> safeguard_case_limit_get_duty (limit) & 1) == 0);
+}
+
+static void
+add_doubt (const Reader *self,
+           guint32 child,
+           SafeguardCaseDutyKind duty,
+           SafeguardUnknownReason reason)
+{
+  self->caseload->rows->n_doubted++;
+  safeguard_unknown_work_add (self->caseload->unknown_work, child, duty, reason);
 }
 
 /* Adds the child's open tasks to @tasks. */
@@ -87,9 +89,9 @@ evaluate (Reader *self, SafeguardSourceRecord *given, guint32 child, GArray *tas
 
   /* An error could quote the rows, so the child's work is only counted as not known. */
   if (result == NULL)
-    rows->n_doubted++;
+    add_doubt (self, child, SAFEGUARD_CASE_DUTY_N, SAFEGUARD_UNKNOWN_RECORD);
   else
-    rows->n_doubted += safeguard_case_list_open_duties (
+    safeguard_case_list_open_duties (
         result, doubts != NULL ? safeguard_document_get_root (doubts) : NULL, child, tasks);
   /* Other periods share the teams of the caseload that read the files. */
   if (self->caseload->reader == NULL)
@@ -128,11 +130,30 @@ remove_unchecked (const Reader *self, GArray *tasks)
   for (guint i = tasks->len; i-- > 0;)
     {
       const SafeguardCaseDuty *task = &g_array_index (tasks, SafeguardCaseDuty, i);
+      gboolean is_used = uses_record (self, task->child, task->limit);
 
-      if (!can_check (self->caseload->rows, task->limit)
+      if (is_used && !safeguard_case_duty_is_open (task))
+        add_doubt (self, task->child, task->kind, SAFEGUARD_UNKNOWN_DOUBTED);
+      if (!is_used || !safeguard_case_duty_is_open (task)
           || (self->reach[task->kind] != 0 && task->due >= self->reach[task->kind]))
         g_array_remove_index (tasks, i);
     }
+}
+
+/* Whether an open @duty, which was worked out for the measures, is still listed. */
+static gboolean
+keep_duty (const Reader *self, GArray *tasks, SafeguardCaseDuty *duty)
+{
+  if (uses_record (self, duty->child, duty->limit))
+    return take_task (tasks, duty);
+  if (self->other_duties != NULL)
+    return TRUE;
+  /* The table that would show it is absent or empty. */
+  self->caseload->rows->n_uncovered[duty->kind]++;
+  safeguard_unknown_work_add (self->caseload->unknown_work, duty->child, duty->kind,
+                              SAFEGUARD_UNKNOWN_NOT_COVERED);
+
+  return FALSE;
 }
 
 static void
@@ -150,7 +171,7 @@ replace_duties (Reader *self)
           = g_hash_table_lookup (self->source.by_id, rows->ids->pdata[child]);
 
       g_array_set_size (tasks, 0);
-      if (given != NULL)
+      if (given != NULL && (self->other_duties == NULL || self->other_duties[child] != G_MAXUINT16))
         evaluate (self, given, child, tasks);
       remove_unchecked (self, tasks);
       for (; next < before->len && g_array_index (before, SafeguardCaseDuty, next).child == child;
@@ -158,8 +179,7 @@ replace_duties (Reader *self)
         {
           SafeguardCaseDuty duty = g_array_index (before, SafeguardCaseDuty, next);
 
-          if (!safeguard_case_duty_is_open (&duty) || !can_check (rows, duty.limit)
-              || take_task (tasks, &duty))
+          if (!safeguard_case_duty_is_open (&duty) || keep_duty (self, tasks, &duty))
             g_array_append_val (after, duty);
         }
       g_array_append_vals (after, tasks->data, tasks->len);
@@ -173,8 +193,7 @@ safeguard_caseload_take_open_duties (SafeguardCaseload *self,
                                      const char *area,
                                      GError **error)
 {
-  self->rows->n_doubted = 0;
-  if (!has_only_tables (self->rows))
+  if (self->rows->history == NULL)
     return TRUE;
 
   SafeguardMoment day = safeguard_moment_from_day (self->year.to);
@@ -190,7 +209,8 @@ safeguard_caseload_take_open_duties (SafeguardCaseload *self,
   if (opened == NULL)
     return FALSE;
 
-  g_auto (Reader) reader = {self, opened};
+  g_auto (Reader) reader
+      = {self, opened, .other_duties = safeguard_case_rows_find_other_duties (self->rows)};
   SafeguardCaseRows then = *self->rows;
 
   safeguard_source_init (&reader.source, SAFEGUARD_DATES_NOT_KNOWN);
@@ -199,6 +219,10 @@ safeguard_caseload_take_open_duties (SafeguardCaseload *self,
   safeguard_export_map_open_cases (&then, &reader.source);
   safeguard_case_history_free (then.history);
   safeguard_case_rows_find_reach (self->rows, self->year.to, self->rows->is_undated, reader.reach);
+  /* The tables may be older than a return that no longer has the child. */
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardUnknownWork, work, self->unknown_work)
+    if (reader.other_duties != NULL && work->reason == SAFEGUARD_UNKNOWN_LOST)
+      reader.other_duties[work->child] = G_MAXUINT16;
   replace_duties (&reader);
 
   return TRUE;

@@ -197,6 +197,9 @@ check_kind (SafeguardCaseRows *self, const SafeguardCaseFile *file, SafeguardCas
       if (file->source == SAFEGUARD_CASE_SOURCE_LIST_5 && kind == SAFEGUARD_CASE_ENQUIRY
           && waits (first))
         continue;
+      /* The reasons do not decide the dataset's periods of care, so they need not agree. */
+      if (file->source == SAFEGUARD_CASE_SOURCE_SSD && first->to != 0 && first->to <= then->from)
+        continue;
       if (wrong.message != NULL)
         report (self, mark, wrong);
     }

@@ -72,7 +72,7 @@ safeguard_case_periods_look_back (const GPtrArray *self,
                                            .days = safeguard_case_year_find_before (&period->year)};
       gboolean is_there = period->rows->since != 0 && period->rows->since <= before.days.from;
 
-      g_ptr_array_add (befores, is_there ? safeguard_caseload_for_period (
+      g_ptr_array_add (befores, is_there ? safeguard_caseload_count_period (
                                                period, &before, *left_out == NULL ? left_out : NULL)
                                          : NULL);
     }

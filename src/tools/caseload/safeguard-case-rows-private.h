@@ -8,6 +8,7 @@
 #include "safeguard-case-duties-private.h"
 #include "safeguard-case-fields-private.h"
 #include "safeguard-case-returns-private.h"
+#include "safeguard-case-unknown-work-private.h"
 #include "safeguard-not-used-private.h"
 
 #include <gio/gio.h>
@@ -86,6 +87,7 @@ struct _SafeguardCaseRows
   guint64 n_left_out;           /* rows left out because of an error */
   guint n_unread_starts;        /* rows in which a date that starts a duty cannot be read */
   guint64 last_unread_start;    /* the line and row of the last of those */
+  GArray *unknown_work;         /* of SafeguardUnknownWork: that which no period can show */
   GPtrArray *files;             /* of SafeguardCaseFile */
   GHashTable *holders;          /* id -> SafeguardCaseHolder */
   SafeguardDayNumber today;     /* the latest possible date, or 0 if not known */
@@ -113,7 +115,7 @@ struct _SafeguardCaseRows
   guint kind_years[SAFEGUARD_CASE_VISIT + 1]; /* the latest year of a file with that kind of row */
   GHashTable *lives;        /* id -> SafeguardCaseChild, from lists with only births and deaths */
   GPtrArray *broken;        /* of SafeguardCaseBroken */
-  guint32 current;          /* the child that errors are reported for */
+  guint32 current;          /* the child that errors are reported for, or G_MAXUINT32 */
   SafeguardCaseWatch watch; /* or NULL */
   gpointer watch_data;
   SafeguardCatalogue *catalogue;    /* borrowed while the files are read; or NULL */

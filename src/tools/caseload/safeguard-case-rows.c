@@ -44,6 +44,7 @@ safeguard_case_rows_new (const char *by)
   self->rows = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseRow));
   self->faults = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseFault));
   g_array_set_clear_func (self->faults, fault_clear);
+  self->unknown_work = g_array_new (FALSE, FALSE, sizeof (SafeguardUnknownWork));
   self->files = g_ptr_array_new_with_free_func (file_free);
   self->holders = g_hash_table_new_full (g_str_hash, g_str_equal, NULL, g_free);
   self->categories = g_hash_table_new (NULL, NULL);
@@ -78,6 +79,7 @@ safeguard_case_rows_free (SafeguardCaseRows *self)
   g_array_unref (self->children);
   g_array_unref (self->rows);
   g_array_unref (self->faults);
+  g_array_unref (self->unknown_work);
   g_ptr_array_unref (self->files);
   g_hash_table_unref (self->holders);
   g_hash_table_unref (self->categories);

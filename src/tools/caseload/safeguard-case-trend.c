@@ -118,13 +118,10 @@ evaluate_months (const SafeguardTrend *self, const SafeguardCaseOptions *said, G
       const SafeguardCaseOptions one = {.area = said->area,
                                         .catalogue = said->catalogue,
                                         .days = g_array_index (self->months, SafeguardCaseYear, i)};
-      SafeguardCaseload *month = safeguard_caseload_for_period (self->whole, &one, error);
+      SafeguardCaseload *month = safeguard_caseload_count_period (self->whole, &one, error);
 
       if (month == NULL)
         return NULL;
-      /* A trend lists no children, and their duties take most of a month's memory. */
-      g_array_unref (month->duties);
-      month->duties = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseDuty));
       g_ptr_array_add (periods, month);
     }
 

@@ -390,6 +390,7 @@ take_field (Reading *self, SafeguardCaseField field)
     {
       const SafeguardCaseSpot spot = spot_of (self);
 
+      self->rows->current = self->has_child ? self->child : G_MAXUINT32;
       safeguard_case_rows_report_unread (self->rows, &spot, field);
     }
   else if (field == SAFEGUARD_CASE_FIELD_REFERENCE_DAY && frame->days[field] != 0)

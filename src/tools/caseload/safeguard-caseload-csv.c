@@ -4,6 +4,7 @@
 #include "safeguard-caseload-tables-private.h"
 
 #include "safeguard-case-concerns-private.h"
+#include "safeguard-case-listed-children-private.h"
 #include "safeguard-csv-writer-private.h"
 #include "safeguard-list-private.h"
 
@@ -163,31 +164,62 @@ add_rows (GString *csv,
     }
 }
 
-/* A file with only its headings would read as nobody overdue. The row names no child. */
+/* @period may be NULL. @child has no ID if the row is about the whole list. */
+static void
+add_incomplete_row (GString *csv,
+                    const GArray *columns,
+                    const SafeguardCaseYear *period,
+                    SafeguardListedChild child,
+                    const char *text)
+{
+  const char *const cells[][2]
+      = {{"child", child.id}, {"team", child.team},    {"worker", child.worker}, {"what", text},
+         {"name", text},      {"state", "incomplete"}, {"duty", "incomplete"}};
+
+  if (period != NULL)
+    {
+      add_day (csv, period->from);
+      add_day (csv, period->to);
+    }
+  SAFEGUARD_ARRAY_FOREACH (const Column, column, columns)
+    {
+      const char *cell = NULL;
+
+      for (guint i = 0; i < G_N_ELEMENTS (cells); i++)
+        if (g_str_equal (column->name, cells[i][0]))
+          cell = cells[i][1];
+      safeguard_csv_add_cell (csv, cell);
+    }
+  g_string_append (csv, "\r\n");
+}
+
+/* A file with only its headings would read as nobody overdue. */
 static void
 add_omissions (GString *csv,
                const SafeguardCaseload *caseload,
                const GArray *columns,
-               gboolean name_period)
+               const SafeguardCaseYear *period)
 {
   g_autofree char *omissions = safeguard_caseload_describe_missing_work (caseload);
 
-  if (omissions == NULL)
-    return;
-  if (name_period)
-    {
-      add_day (csv, caseload->year.from);
-      add_day (csv, caseload->year.to);
-    }
-  for (guint i = 0; i < columns->len; i++)
-    {
-      const char *name = g_array_index (columns, Column, i).name;
-      gboolean is_words = g_str_equal (name, "what") || g_str_equal (name, "name");
-      gboolean is_code = g_str_equal (name, "state") || g_str_equal (name, "duty");
+  if (omissions != NULL)
+    add_incomplete_row (csv, columns, period, (SafeguardListedChild){}, omissions);
+}
 
-      safeguard_csv_add_cell (csv, is_words ? omissions : is_code ? "incomplete" : NULL);
+static void
+add_unknown_work (GString *csv,
+                  const SafeguardCaseload *caseload,
+                  const GArray *columns,
+                  const SafeguardCaseYear *period)
+{
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardUnknownWork, work, caseload->unknown_work)
+    {
+      g_autofree char *text = safeguard_unknown_work_describe (work);
+
+      add_incomplete_row (
+          csv, columns, period,
+          safeguard_caseload_get_listed (caseload, &(SafeguardCaseCounted){work->child}), text);
     }
-  g_string_append (csv, "\r\n");
 }
 
 char *
@@ -216,12 +248,15 @@ safeguard_case_periods_to_csv (const GPtrArray *periods,
       SafeguardCaseload *caseload = periods->pdata[i];
       g_autoptr (SafeguardListing) table = safeguard_caseload_make_table (caseload, id, options);
       g_autoptr (GArray) columns = choose_columns (table);
+      const SafeguardCaseYear *period = name_periods ? &caseload->year : NULL;
 
       if (i == 0)
         add_names (csv, columns, name_periods);
       if (g_strv_contains (duty_lists, id))
-        add_omissions (csv, caseload, columns, name_periods);
-      add_rows (csv, table, columns, name_periods ? &caseload->year : NULL);
+        add_omissions (csv, caseload, columns, period);
+      add_rows (csv, table, columns, period);
+      if (g_strv_contains (duty_lists, id))
+        add_unknown_work (csv, caseload, columns, period);
     }
 
   return g_string_free (csv, FALSE);

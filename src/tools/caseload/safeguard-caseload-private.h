@@ -29,6 +29,7 @@ struct _SafeguardCaseload
   char *edition;
   char *authority;            /* from the files or the request; its number if it has one */
   GArray *duties;             /* of SafeguardCaseDuty, in the order of the children */
+  GArray *unknown_work;       /* of SafeguardUnknownWork, in the same order */
   GArray *tallies;            /* of SafeguardTally: all children, then each group */
   GPtrArray *published;       /* of SafeguardPublished: the authority, if known, and England */
   SafeguardPublished *region; /* the figures for the authority's region, or NULL */
@@ -91,6 +92,11 @@ SafeguardCaseload *safeguard_caseload_read_inputs (SafeguardInput *const *inputs
 SafeguardCaseload *safeguard_caseload_for_period (SafeguardCaseload *reader,
                                                   const SafeguardCaseOptions *said,
                                                   GError **error);
+/* The same, for a period that is only compared with another. It has its measures and activity, but
+ * no duties, so it makes no records. (transfer full) */
+SafeguardCaseload *safeguard_caseload_count_period (SafeguardCaseload *reader,
+                                                    const SafeguardCaseOptions *said,
+                                                    GError **error);
 /* Counts other dates under the same rules. (transfer full) */
 GArray *safeguard_caseload_tally (const SafeguardCaseload *self, const SafeguardCaseYear *days);
 

@@ -462,6 +462,30 @@ compare_teams (gconstpointer a, gconstpointer b, gpointer caseload)
 }
 
 static void
+write_incomplete_row (Writer *self, SafeguardListedChild child, const char *text)
+{
+  begin_row (self);
+  put_child (self, &child);
+  safeguard_workbook_put_word (self->book, text);
+  safeguard_workbook_put_word (self->book, "incomplete");
+  safeguard_workbook_end_row (self->book);
+}
+
+static void
+write_unknown_work (Writer *self)
+{
+  SAFEGUARD_ARRAY_FOREACH (const SafeguardUnknownWork, work, self->caseload->unknown_work)
+    {
+      g_autofree char *text = safeguard_unknown_work_describe (work);
+
+      write_incomplete_row (
+          self,
+          safeguard_caseload_get_listed (self->caseload, &(SafeguardCaseCounted){work->child}),
+          text);
+    }
+}
+
+static void
 write_owed (Writer *self)
 {
   static const SafeguardWorkbookHeading headings[]
@@ -476,13 +500,7 @@ write_owed (Writer *self)
   g_ptr_array_sort_with_data (owed, compare_teams, self->caseload);
   begin_sheet (self, "Overdue and due soon", headings);
   if (omissions != NULL)
-    {
-      begin_row (self);
-      put_child (self, &(SafeguardListedChild){NULL});
-      safeguard_workbook_put_word (self->book, omissions);
-      safeguard_workbook_put_word (self->book, "incomplete");
-      safeguard_workbook_end_row (self->book);
-    }
+    write_incomplete_row (self, (SafeguardListedChild){}, omissions);
   for (guint i = 0; i < owed->len; i++)
     {
       const SafeguardCaseDuty *duty = g_ptr_array_index (owed, i);
@@ -498,6 +516,7 @@ write_owed (Writer *self)
       put_number (self, TRUE, child.days_late);
       safeguard_workbook_end_row (self->book);
     }
+  write_unknown_work (self);
   safeguard_workbook_add_filter (self->book);
 }
 

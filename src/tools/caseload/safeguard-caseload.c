@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "safeguard-case-dataset-private.h"
 #include "safeguard-case-open-duties-private.h"
 #include "safeguard-case-unclear-private.h"
 #include "safeguard-table-codes-private.h"
@@ -75,6 +76,7 @@ safeguard_caseload_finalize (GObject *object)
   g_free (self->edition);
   g_free (self->authority);
   g_clear_pointer (&self->duties, g_array_unref);
+  g_clear_pointer (&self->unknown_work, g_array_unref);
   g_clear_pointer (&self->tallies, g_array_unref);
   g_clear_pointer (&self->groups, g_ptr_array_unref);
   g_clear_pointer (&self->published, g_ptr_array_unref);
@@ -531,13 +533,14 @@ judge (SafeguardCaseload *self)
   /* Reserve most of the space now, because repeated doubling fragments memory. */
   self->duties
       = g_array_sized_new (FALSE, FALSE, sizeof (SafeguardCaseDuty), self->rows->rows->len / 2);
+  self->unknown_work = g_array_copy (self->rows->unknown_work);
   self->tallies = g_array_new (FALSE, TRUE, sizeof (SafeguardTally));
 
   g_autofree guint32 *group_of = find_groups (self, self->groups);
 
   g_array_set_size (self->tallies, self->groups->len);
   safeguard_case_rows_judge (self->rows, self->rules, &self->year, self->duties, self->tallies,
-                             group_of, NULL);
+                             group_of, NULL, self->unknown_work);
   add_up (self->tallies);
 }
 
@@ -551,7 +554,8 @@ safeguard_caseload_tally (const SafeguardCaseload *self, const SafeguardCaseYear
   SafeguardCaseCounting nobody = {{NULL}}; /* passing this leaves the rows unchanged */
 
   g_array_set_size (tallies, names->len);
-  safeguard_case_rows_judge (self->rows, self->rules, days, duties, tallies, group_of, &nobody);
+  safeguard_case_rows_judge (self->rows, self->rules, days, duties, tallies, group_of, &nobody,
+                             NULL);
   add_up (tallies);
 
   return tallies;
@@ -731,6 +735,24 @@ find_population (SafeguardCaseload *self, guint said)
   self->population_year = self->population != 0 ? year : 0;
 }
 
+static const char *
+choose_area (const SafeguardCaseload *self, const SafeguardCaseOptions *said)
+{
+  return said->area == NULL && self->rows->concerns != NULL ? self->rows->concerns->area
+                                                            : said->area;
+}
+
+static gboolean
+find_duties_and_measures (SafeguardCaseload *self, const SafeguardCaseOptions *said, GError **error)
+{
+  judge (self);
+  if (!safeguard_caseload_take_open_duties (self, said->catalogue, choose_area (self, said), error))
+    return FALSE;
+  safeguard_unknown_work_sort (self->unknown_work);
+
+  return TRUE;
+}
+
 /* Chooses the period and the rules. */
 static gboolean
 settle (SafeguardCaseload *self, const SafeguardCaseOptions *said, GError **error)
@@ -741,10 +763,7 @@ settle (SafeguardCaseload *self, const SafeguardCaseOptions *said, GError **erro
   /* The period cannot end in the future, or work would be overdue too early. */
   if (safeguard_case_year_has (&self->year, self->rows->today))
     self->year.to = self->rows->today;
-  if (!find_rules (self, said->catalogue,
-                   said->area == NULL && self->rows->concerns != NULL ? self->rows->concerns->area
-                                                                      : said->area,
-                   error))
+  if (!find_rules (self, said->catalogue, choose_area (self, said), error))
     return FALSE;
   if (said->rolling || said->months > 0)
     self->year.from
@@ -765,6 +784,8 @@ finish (SafeguardCaseload *self, const SafeguardCaseOptions *said, GError **erro
     return FALSE;
   safeguard_case_rows_settle_unclear (self->rows);
   safeguard_case_rows_end_children (self->rows);
+  if (self->rows->history != NULL)
+    safeguard_dataset_mark_periods (self->rows);
   if (!safeguard_case_rows_check_by (self->rows, error) || !settle (self, said, error))
     return FALSE;
   if (self->rows->by != NULL)
@@ -775,9 +796,22 @@ finish (SafeguardCaseload *self, const SafeguardCaseOptions *said, GError **erro
   g_clear_pointer (&self->rows->marks, g_array_unref);
   safeguard_case_rows_find_coverage (self->rows, self->year.to);
   safeguard_care_finish (self->rows);
-  judge (self);
 
-  return safeguard_caseload_take_open_duties (self, said->catalogue, said->area, error);
+  return find_duties_and_measures (self, said, error);
+}
+
+/* (transfer full) */
+static SafeguardCaseload *
+begin_period (SafeguardCaseload *reader, const SafeguardCaseOptions *said, GError **error)
+{
+  g_autoptr (SafeguardCaseload) self = g_object_new (SAFEGUARD_TYPE_CASELOAD, NULL);
+
+  self->reader = g_object_ref (reader);
+  /* Evaluating writes this period's counts of unknown work to the rows, so copy them. */
+  self->rows = g_memdup2 (reader->rows, sizeof *reader->rows);
+  self->rows->n_doubted = 0;
+
+  return settle (self, said, error) ? g_steal_pointer (&self) : NULL;
 }
 
 SafeguardCaseload *
@@ -785,18 +819,27 @@ safeguard_caseload_for_period (SafeguardCaseload *reader,
                                const SafeguardCaseOptions *said,
                                GError **error)
 {
-  g_autoptr (SafeguardCaseload) self = g_object_new (SAFEGUARD_TYPE_CASELOAD, NULL);
+  g_autoptr (SafeguardCaseload) self = begin_period (reader, said, error);
 
-  self->reader = g_object_ref (reader);
-  /* Evaluating writes this period's counts of unknown work to the rows, so copy them. */
-  self->rows = g_memdup2 (reader->rows, sizeof *reader->rows);
-  if (!settle (self, said, error))
+  return self != NULL && find_duties_and_measures (self, said, error) ? g_steal_pointer (&self)
+                                                                      : NULL;
+}
+
+SafeguardCaseload *
+safeguard_caseload_count_period (SafeguardCaseload *reader,
+                                 const SafeguardCaseOptions *said,
+                                 GError **error)
+{
+  SafeguardCaseload *self = begin_period (reader, said, error);
+
+  if (self == NULL)
     return NULL;
   judge (self);
+  /* These take most of a period's memory. */
+  g_free (g_array_steal (self->duties, NULL));
+  g_free (g_array_steal (self->unknown_work, NULL));
 
-  return safeguard_caseload_take_open_duties (self, said->catalogue, said->area, error)
-             ? g_steal_pointer (&self)
-             : NULL;
+  return self;
 }
 
 static SafeguardCaseload *
@@ -1243,7 +1286,8 @@ safeguard_caseload_fill_counting (SafeguardCaseload *self, SafeguardCaseCounting
   g_autoptr (GArray) tallies = g_array_new (FALSE, TRUE, sizeof (SafeguardTally));
 
   g_array_set_size (tallies, 1);
-  safeguard_case_rows_judge (self->rows, self->rules, &self->year, duties, tallies, NULL, counting);
+  safeguard_case_rows_judge (self->rows, self->rules, &self->year, duties, tallies, NULL, counting,
+                             NULL);
   for (guint i = 0; i < SAFEGUARD_MEASURE_N; i++)
     if (counting->found[i] != NULL && safeguard_care_is_measure (i))
       safeguard_care_sort_counted (counting->found[i], i);

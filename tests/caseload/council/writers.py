@@ -210,7 +210,7 @@ def ssd_care(add, care, person, referral):
             add('cla_health', 'health_check_id', person_id=person, health_check_type=kind, health_check_date=day)
     for each in care.absences:
         add('missing', 'table_id', person_id=person, missing_episode_start_date=each.start,
-            missing_episode_type='Missing' if each.missing else 'Absent', missing_episode_end_date=each.end)
+            missing_episode_type='M' if each.missing else 'A', missing_episode_end_date=each.end)
 
 
 def ssd_case(add, case, person):

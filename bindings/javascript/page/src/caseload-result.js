@@ -154,7 +154,7 @@ export function result(answer, acts) {
       {before: () => list?.choose('soon')}),
     big(answer.faults, answer.faults === 1 ? 'data error' : 'data errors', 'faults')),
     element('div', {class: 'sg-buttons sg-screen'},
-      overdue.length > 0 ? laterSaver('Save the overdue list', said, () => acts.again({csv: 'overdue'}),
+      overdue.length > 0 || answer.work_not_known ? laterSaver('Save the overdue list', said, () => acts.again({csv: 'overdue'}),
         ({csv}) => saveList(`overdue-${answer.to}.csv`, csv), true) : null,
       laterSaver('Save the full workbook', said, () => acts.again({workbook: true}), saveFullWorkbook),
       button('Print', () => window.print()), button('Close these files', acts.close)),
