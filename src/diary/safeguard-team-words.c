@@ -2,6 +2,8 @@
 /* The headline of a team's list, and the words for its tasks. */
 #include "safeguard-team-list-private.h"
 
+#include <string.h>
+
 #include "safeguard-headline-private.h"
 #include "safeguard-list-private.h"
 
@@ -12,6 +14,9 @@ safeguard_team_task_make_name (const SafeguardTeamTask *self)
 
   if (!self->has_own_words)
     return g_strdup (self->details->name);
+  /* A warning can be its task with the timing added. */
+  if (strstr (warning, self->details->name) != NULL)
+    return g_strndup (warning, strlen (warning) - (g_str_has_suffix (warning, ".") ? 1 : 0));
 
   return g_strconcat (warning, g_str_has_suffix (warning, ".") ? " " : ". ", self->details->name,
                       NULL);
