@@ -164,6 +164,23 @@ class CodesTest(CouncilTest):
         self.assertIn('review-health-assessment', self.list_steps('recent') & self.list_doubts('recent'))
         self.assertIn('review-health-assessment', self.list_steps('old') - self.list_doubts('old'))
 
+    def test_an_unknown_status_could_be_short_breaks(self):
+        self.look_after('A', health=[], review=250)
+        self.rows['legal_status'][-1][-1] = 'Respite'
+        self.load()
+        states = {step: status for record, step, status, _ in self.read_list() if record == 'A'}
+        self.assertEqual([states['initial-health-assessment'], states['looked-after-later-review']],
+                         ['today', 'overdue'])
+
+    def test_joining_episodes_loses_no_work(self):
+        self.look_after('A', episodes=[(400, 'S', 103, 'E4A'), (100, 'S', '', '')])
+        self.look_after('ended', episodes=[(400, 'S', 100, 'X1'), (100, 'L', 20, 'E4A')])
+        self.load()
+        self.rows['cla_episodes'][1][3:5] = 100, 'X1'
+        self.assertEqual([self.load()[name] for name in ('changed', 'problems')], [1, []])
+        out = self.run_command('show', 'cases', '--at', f'{TODAY}T08:00', '--by', 'team', '--json')[1]
+        self.assertFalse([team for team in json.loads(out)['teams'] if team.get('gone')])
+
     def test_no_view_calls_doubted_work_overdue(self):
         def read_states():
             return [status for record, step, status, _ in self.read_list()
@@ -304,7 +321,23 @@ class AgreementTest(CouncilTest):
         self.assertEqual([counts[name] for name in ('looked-after', 'care-started', 'care-ended')], [3, 1, 1])
 
 
-class WorkerTest(CouncilTest):
+class TeamListTest(CouncilTest):
+    def test_a_warning_and_its_task_are_said_once(self):
+        for code in 'L1', 'L2':
+            for day in 1, 5, 12, 30:
+                child = f'{code}-{day}'
+                self.refer(child, 80)
+                self.add('legal_status', child, day, '', code)
+                self.add('cla_episodes', child, day, 'S', '', '', day)
+        self.add('missing', 'well-run', 2, '', '', '')
+        self.load()
+        out = self.run_command('show', 'cases', '--at', f'{TODAY}T08:00', '--by', 'team', '--json')[1]
+        (team,) = json.loads(out)['teams']
+        self.assertEqual(len(team['children']), 7)  # Two of the orders are still in force.
+        for child in team['children']:
+            sentences = [part for task in child['tasks'] for part in task['text'].split(' (')[0].split('. ')]
+            self.assertCountEqual(sentences, set(sentences))
+
     def test_the_next_working_day_is_after_the_bank_holidays(self):
         for child, start in ('tuesday', '2026-12-29'), ('wednesday', '2026-12-30'):
             self.look_after(child)

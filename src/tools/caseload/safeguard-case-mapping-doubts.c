@@ -92,9 +92,12 @@ note_care (SafeguardCaseMapping *self)
   const SafeguardEpisode *placement = find_unknown_last (self, KIND (PLACEMENT));
   SafeguardDayNumber visited = find_latest (self, KIND (CARE_VISIT));
   gboolean is_under_five = self->birth != 0 && is_within_months (self, self->birth, 5 * 12);
+  gboolean may_be_breaks = has_unknown_status (self) && !has_known_status (self);
 
-  if (is_within_months (self, find_possible (self, KIND (HEALTH)),
-                        is_under_five ? UNDER_FIVE_HEALTH_MONTHS : HEALTH_MONTHS))
+  /* Short breaks need no health assessment. */
+  if (may_be_breaks
+      || is_within_months (self, find_possible (self, KIND (HEALTH)),
+                           is_under_five ? UNDER_FIVE_HEALTH_MONTHS : HEALTH_MONTHS))
     safeguard_case_mapping_doubt (self, "health");
   if (is_within_months (self, find_possible (self, KIND (CARE_REVIEW)), REVIEW_MONTHS))
     safeguard_case_mapping_doubt (self, "care-review");
@@ -103,8 +106,7 @@ note_care (SafeguardCaseMapping *self)
   if (may_be_visited (self, KIND (CARE_VISIT))
       || (placement != NULL && !is_within_months (self, placement->from, 12)
           && is_within_months (self, visited, LASTING_VISIT_MONTHS))
-      || (has_unknown_status (self) && !has_known_status (self)
-          && is_within_months (self, visited, SHORT_BREAK_VISIT_MONTHS)))
+      || (may_be_breaks && is_within_months (self, visited, SHORT_BREAK_VISIT_MONTHS)))
     safeguard_case_mapping_doubt (self, "care-visit");
 }
 
