@@ -34,6 +34,7 @@ A class or a frame whose line starts with "+ " is used in reading but not in tra
 from __future__ import annotations
 
 import array
+import bisect
 import itertools
 import pathlib
 import re
@@ -59,6 +60,8 @@ NO_POINTS = (0,) * len(COLUMNS)
 MARKERS = {'<': 0xfffa, '-ed': 0xfffb, '-ing': 0xfffc, '-s': 0xfffd, '^': 0xfffe, '!': 0xffff}
 SHORT_FORMS_OF_NOT = ('isnt', 'arent', 'wasnt', 'werent')
 MOST_ELEMENTS = 12  # as SAFEGUARD_MOST_ELEMENTS
+N_RANKS = 28  # the letters, and the bytes before and after them
+MAX_LETTERS = 40  # as in safeguard-words-text.c
 SHORT = ((r"'ll", ' will'), (r"'re", ' are'), (r"'ve", ' have'), (r"'m ", ' am '), (r"'d ", ' had '))
 # A number behind one of these is a name: section 20 is not section 46.
 NUMBERED = ('section', 'sec', 'level', 'tier', 'type', 'schedule', 'sched', 'ring', 'silent')
@@ -329,12 +332,22 @@ def string(kind: str, name: str, data: bytes) -> Iterator[str]:
     yield ';'
 
 
-def texts(name: str, listed: list[str]) -> Iterator[str]:
+def opening_of(text: str) -> int:
+    """A number for the first two letters, which rises in sorted order. safeguard-words-text.c has the same."""
+    first, second = (min(max(byte - ord('a') + 1, 0), N_RANKS - 1) for byte in (text.encode() + b'\0\0')[:2])
+    return first * N_RANKS + (second if 0 < first < N_RANKS - 1 else 0)
+
+
+def texts(name: str, listed: list[str], is_sorted: bool = True) -> Iterator[str]:
     """One long text, in which each ends with a zero, and where each begins."""
     places = itertools.accumulate((len(text.encode()) + 1 for text in listed), initial=0)
     yield from string('char', f'{name}_text', '\0'.join(listed).encode())
     yield from numbers('guint32', f'{name}_at', list(places)[:-1])
-    yield f'#define {name.upper()} {{{name}_text, {name}_at, {len(listed)}}}'
+    index = f'{name}_by_opening' if is_sorted else 'NULL'
+    if is_sorted:
+        openings = list(map(opening_of, listed))
+        yield from numbers('guint16', index, (bisect.bisect_left(openings, one) for one in range(N_RANKS ** 2 + 1)))
+    yield f'#define {name.upper()} {{{name}_text, {name}_at, {len(listed)}, {index}}}'
 
 
 def groups(name: str, listed: list[list[int]]) -> Iterator[str]:
@@ -357,6 +370,10 @@ def tables(lists: Lists) -> Iterator[str]:
         for label in sorted(set(lists.elements[lists.parts[first][0]][0])):
             led[label].append(place)
     yield from texts('words', words)
+    lengths = [len(word.encode()) for word in words]
+    yield from groups('by_length', [[place for place, length in enumerate(lengths) if length == wanted]
+                                    for wanted in range(MAX_LETTERS + 2)])
+    yield from numbers('guint32', 'letter_sets', (sum({1 << byte % 32 for byte in word.encode()}) for word in words))
     yield from groups('members', begun)
     yield from groups('labels', [labels for labels, _ in lists.elements])
     yield from groups('frames', led)
@@ -386,16 +403,18 @@ def tables(lists: Lists) -> Iterator[str]:
     signs, pairs = lists.signs(), lists.pairs()
     rows = [lists.points.get(sign, NO_POINTS) for sign in itertools.chain(*signs)]
     yield from string('gint8', 'points', array.array('b', itertools.chain(*zip(*rows))).tobytes())
-    yield from numbers('guint16', 'pair_highs', (high for high, _, _ in pairs))
-    yield from numbers('guint16', 'pair_lows', (low for _, low, _ in pairs))
+    lows: list[list[int]] = [[] for _ in range(len(stems) + 1 + len(MARKERS))]
+    for high, low, _ in pairs:
+        lows[high if high <= len(stems) else len(stems) + 1 + high - min(MARKERS.values())].append(low)
+    yield from groups('pairs', lows)
     yield from numbers('guint', 'first_sign', itertools.accumulate(map(len, signs), initial=0))
 
     spelling = sorted(lists.spelling.items(), key=lambda pair: pair[0].encode())
     yield from texts('typed', [typed for typed, _ in spelling])
-    yield from texts('meant', [meant for _, meant in spelling])
+    yield from texts('meant', [meant for _, meant in spelling], is_sorted=False)
     either = sorted(lists.codes.either.items(), key=lambda pair: pair[0].encode())
     yield from texts('either', [short for short, _ in either])
-    yield from texts('or_else', [other for _, other in either])
+    yield from texts('or_else', [other for _, other in either], is_sorted=False)
     people = sorted(lists.people)
     yield from texts('people', people)
     yield from numbers('guint8', 'person_words', (PERSON_WORDS.index(lists.people[word]) for word in people))
@@ -403,13 +422,13 @@ def tables(lists: Lists) -> Iterator[str]:
 
     yield 'const SafeguardLexicon safeguard_lexicon = {'
     for name in ('words', 'typed', 'meant', 'kept', 'either', 'or_else', 'stems', 'members', 'labels', 'frames',
-                 'phrases', 'phrase_stems', 'people'):
+                 'phrases', 'phrase_stems', 'people', 'by_length', 'pairs'):
         yield f'  .{name} = {name.upper()},'
     for name in ('element_flags', 'part_from', 'frame_meaning', 'frame_flags', 'frame_from', 'phrase_meaning',
-                 'phrase_flags', 'phrase_numbers', 'points', 'first_sign', 'pair_highs', 'pair_lows',
+                 'phrase_flags', 'phrase_numbers', 'points', 'first_sign', 'letter_sets',
                  'label_bits', 'topics', 'person_words'):
         yield f'  .{name} = {name},'
-    yield f'  .n_classes = {lists.n_classes}, .n_frames = {len(lists.frames)},'
+    yield f'  .n_classes = {lists.n_classes}, .n_labels = {len(lists.labels)}, .n_frames = {len(lists.frames)},'
     yield '};'
 
 

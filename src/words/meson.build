@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 words_sources = files(
+  'safeguard-pattern-filter.c',
   'safeguard-pattern.c',
   'safeguard-readings.c',
   'safeguard-words-age.c',

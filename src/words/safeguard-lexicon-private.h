@@ -10,6 +10,8 @@ typedef struct
   const char *text; /* each ends with a zero */
   const guint32 *at;
   guint n;
+  /* If they are sorted, the first for each opening. lexicon.py numbers those in opening_of(). */
+  const guint16 *by_opening;
 } SafeguardTexts;
 
 /* Groups of numbers. Group N runs from from[N] to from[N + 1]. */
@@ -136,6 +138,8 @@ typedef struct
   SafeguardTexts either, or_else; /* short words, sorted, and what else each may mean */
   SafeguardTexts people;          /* sorted */
   const guint8 *person_words;     /* the SafeguardPersonWord of each */
+  SafeguardGroups by_length;      /* the words, sorted */
+  const guint32 *letter_sets;     /* for each word, a bit for each of its bytes, modulo 32 */
   /* For each word, repeated: how many words follow, those words, and the phrase's label. */
   SafeguardGroups members;
   SafeguardGroups labels;  /* of an element of a frame */
@@ -151,10 +155,12 @@ typedef struct
   const guint8 *phrase_meaning, *phrase_flags;
   /* Two for each phrase: the least and the most that its number may be. Zero: any. */
   const guint16 *phrase_numbers;
-  const gint8 *points;                   /* column after column, with one number for each sign */
-  const guint *first_sign;               /* of each kind; one more place than there are kinds */
-  const guint16 *pair_highs, *pair_lows; /* the halves of the sorted keys of the pairs */
-  guint n_classes, n_frames;
+  const gint8 *points;     /* column after column, with one number for each sign */
+  const guint *first_sign; /* of each kind; one more place than there are kinds */
+  /* The sorted low halves of the pairs' keys, for each high half. Those of the stems come first,
+   * and then those from SAFEGUARD_PAIR_PAST. */
+  SafeguardGroups pairs;
+  guint n_classes, n_labels, n_frames;
 } SafeguardLexicon;
 
 extern const SafeguardLexicon safeguard_lexicon;
@@ -204,8 +210,9 @@ typedef struct
   GArray *labelled; /* of SafeguardLabelled */
   GArray *found;    /* of SafeguardFound */
   const char *text; /* as it was typed; borrowed */
+  char *neutral;    /* the same, from safeguard_words_make_neutral() */
   GString *letters;
-  gboolean is_part;     /* the letters are those of a longer text */
+  gboolean is_part;     /* those two are of a longer text */
   guint n_written;      /* words between blanks, as people count them */
   gboolean is_ordinary; /* it has a harmless phrase */
   /* For each meaning: its mentions before this byte of the text are explained away. */

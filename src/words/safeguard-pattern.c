@@ -22,14 +22,29 @@ safeguard_pattern_compile (SafeguardPattern *self)
   return self->compiled;
 }
 
+static gboolean
+may_match (SafeguardPattern *self, const char *text)
+{
+  if (g_once_init_enter (&self->filter))
+    g_once_init_leave (&self->filter, safeguard_pattern_filter_new (self->source));
+
+  return safeguard_pattern_filter_passes (self->filter, text);
+}
+
+gboolean
+safeguard_pattern_occurs (SafeguardPattern *self, const char *text)
+{
+  return may_match (self, text) && g_regex_match (safeguard_pattern_compile (self), text, 0, NULL);
+}
+
 GMatchInfo *
 safeguard_pattern_match (SafeguardPattern *self, const char *text)
 {
-  GMatchInfo *match = NULL;
+  g_autoptr (GMatchInfo) match = NULL;
 
-  g_regex_match (safeguard_pattern_compile (self), text, 0, &match);
-
-  return match;
+  return may_match (self, text) && g_regex_match (safeguard_pattern_compile (self), text, 0, &match)
+             ? g_steal_pointer (&match)
+             : NULL;
 }
 
 char *
@@ -50,14 +65,16 @@ safeguard_pattern_find (SafeguardPattern *self, const char *text)
 {
   g_autoptr (GMatchInfo) match = safeguard_pattern_match (self, text);
 
-  return g_match_info_matches (match) ? g_match_info_fetch (match, 0) : NULL;
+  return match != NULL ? g_match_info_fetch (match, 0) : NULL;
 }
 
 char *
 safeguard_pattern_replace (SafeguardPattern *self, const char *text, const char *replacement)
 {
-  char *replaced = g_regex_replace_literal (safeguard_pattern_compile (self), text, -1, 0,
-                                            replacement, 0, NULL);
+  char *replaced = may_match (self, text)
+                       ? g_regex_replace_literal (safeguard_pattern_compile (self), text, -1, 0,
+                                                  replacement, 0, NULL)
+                       : NULL;
 
   return replaced != NULL ? replaced : g_strdup (text);
 }

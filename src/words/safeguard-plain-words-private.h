@@ -21,10 +21,10 @@ normalise (const char *text)
     {
       gboolean in_word = plain->str[plain->len - 1] != ' ';
 
-      if (g_str_has_prefix (c, "’"))
-        c += strlen ("’") - 1;
-      else if (g_ascii_isalnum (*c))
+      if (g_ascii_isalnum (*c))
         g_string_append_c (plain, g_ascii_tolower (*c));
+      else if (g_str_has_prefix (c, "’"))
+        c += strlen ("’") - 1;
       else if (g_str_has_prefix (c, "£"))
         g_string_append (plain, in_word ? " pounds " : "pounds ");
       else if (*c == '&')
@@ -43,7 +43,7 @@ normalise (const char *text)
 static inline gboolean
 has (const char *plain, SafeguardPattern *pattern)
 {
-  return g_regex_match (safeguard_pattern_compile (pattern), plain, 0, NULL);
+  return safeguard_pattern_occurs (pattern, plain);
 }
 
 static inline gboolean

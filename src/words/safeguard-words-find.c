@@ -290,9 +290,50 @@ is_in_later_clause (const SafeguardWords *words, const SafeguardRuns *earlier, g
   return FALSE;
 }
 
+/* A bit for each label of any word. (transfer full) */
+static guint8 *
+list_labels (const SafeguardWords *words)
+{
+  guint8 *labels = g_new0 (guint8, words->lexicon->n_labels / 8 + 1);
+
+  SAFEGUARD_ARRAY_FOREACH (SafeguardLabelled, one, words->labelled)
+    labels[one->label / 8] |= (guint8)(1 << one->label % 8);
+
+  return labels;
+}
+
+static gboolean
+has_word_for (const SafeguardLexicon *lexicon, guint element, const guint8 *labels)
+{
+  GROUP_FOREACH (label, &lexicon->labels, element)
+    if ((labels[*label / 8] >> *label % 8 & 1) != 0)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* Most frames need a word that is nowhere in the text. That is quicker to check than their order.
+ */
+static gboolean
+has_words_for (const SafeguardLexicon *lexicon, guint frame, const guint8 *labels)
+{
+  guint end = lexicon->part_from[lexicon->frame_from[frame + 1]];
+
+  /* The frame was found by a label of its first element. */
+  for (guint element = lexicon->part_from[lexicon->frame_from[frame]] + 1u; element < end;
+       element++)
+    if ((lexicon->element_flags[element] & (SAFEGUARD_ELEMENT_OPTIONAL | SAFEGUARD_ELEMENT_ABSENT))
+            == 0
+        && !has_word_for (lexicon, element, labels))
+      return FALSE;
+
+  return TRUE;
+}
+
 static void
 find_frames (const SafeguardWords *words, GArray *out)
 {
+  g_autofree guint8 *labels = list_labels (words);
   g_autofree guint16 *place = g_new0 (guint16, words->lexicon->n_frames); /* in @out, from 1 */
   g_autofree guint8 *mentions = g_new0 (guint8, words->lexicon->n_frames);
 
@@ -301,6 +342,10 @@ find_frames (const SafeguardWords *words, GArray *out)
       GROUP_FOREACH (item, &words->lexicon->frames, one->label)
         {
           guint frame = *item;
+
+          if (!has_words_for (words->lexicon, frame, labels))
+            continue;
+
           Search search = {words, words->lexicon, frame, words->lexicon->frame_from[frame]};
 
           follow (&search, words->lexicon->part_from[search.part], at, TRUE);

@@ -13,3 +13,5 @@
 char *safeguard_words_make_neutral (const char *text, gboolean keeps_age);
 /* The same, with single spaces between the words that are left. (transfer full) */
 char *safeguard_words_dup_neutral (const char *text);
+/* Leaves single spaces between the words of @neutral, and returns it. */
+char *safeguard_words_close_gaps (char *neutral);

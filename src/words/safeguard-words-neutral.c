@@ -41,6 +41,9 @@ find_kind (const char *lower)
 static gboolean
 is_letter (const char *at)
 {
+  if ((guint8)*at < 0x80)
+    return g_ascii_isalnum (*at);
+
   return g_unichar_isalnum (g_utf8_get_char (at)) || g_unichar_ismark (g_utf8_get_char (at));
 }
 
@@ -58,7 +61,7 @@ read_word (char *from)
 
   for (; is_letter (word.to) || is_inner_apostrophe (word.to); word.to = g_utf8_next_char (word.to))
     {
-      word.has_capital |= g_unichar_islower (g_utf8_get_char (word.to));
+      word.has_capital = word.has_capital || g_unichar_islower (g_utf8_get_char (word.to));
       if (!is_letter (word.to))
         {
           word.is_possessive = *g_utf8_next_char (word.to) == 's';
@@ -257,9 +260,9 @@ safeguard_words_make_neutral (const char *text, gboolean keeps_age)
 }
 
 char *
-safeguard_words_dup_neutral (const char *text)
+safeguard_words_close_gaps (char *neutral)
 {
-  char *neutral = g_strstrip (safeguard_words_make_neutral (text, FALSE)), *out = neutral;
+  char *out = g_strstrip (neutral);
 
   for (const char *c = neutral; *c != '\0'; c++)
     if (c[0] != ' ' || c[1] != ' ')
@@ -267,4 +270,10 @@ safeguard_words_dup_neutral (const char *text)
   *out = '\0';
 
   return neutral;
+}
+
+char *
+safeguard_words_dup_neutral (const char *text)
+{
+  return safeguard_words_close_gaps (safeguard_words_make_neutral (text, FALSE));
 }

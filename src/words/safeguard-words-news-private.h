@@ -25,3 +25,6 @@ GPtrArray *safeguard_words_read_as (const char *text,
                                     SafeguardReadAs how,
                                     SafeguardNoteTraits *traits,
                                     SafeguardNoteNews *news);
+/* The news that safeguard_words_read_as() finds in a field, if it is @least or more. Any lower news
+ * is routine. This is quicker, because most text is ruled out by its points alone. */
+SafeguardNoteNews safeguard_words_read_field (const char *text, SafeguardNoteNews least);

@@ -129,15 +129,46 @@ mentions_someone (const SafeguardWords *words)
 
 /* Most fields are not about a child, so they need more evidence than a note. */
 static int
-get_field_limit (const SafeguardWords *words, const SafeguardTriage *triage)
+get_field_limit (const SafeguardWords *words, SafeguardLeadsTo level)
 {
-  if (triage->level < SAFEGUARD_LEADS_TO_SIGN || words->n_written <= MAX_TOPIC_WORDS)
+  if (level < SAFEGUARD_LEADS_TO_SIGN || words->n_written <= MAX_TOPIC_WORDS)
     return FIELD_LIMIT;
 
   return safeguard_found_get_highest (words->found) >= SAFEGUARD_LEADS_TO_SIGN
                  && mentions_someone (words)
              ? ONE_CHILD_LIMIT
              : CONCERN_LIMIT;
+}
+
+static int
+get_possible_limit (const SafeguardWords *words)
+{
+  return safeguard_found_has_current_danger (words->found) ? PRESENT_TENSE_LIMIT : POSSIBLE_LIMIT;
+}
+
+/* The bound below uses the lowest limit of each kind. */
+static_assert (POSSIBLE_LIMIT <= STATED_LIMIT && POSSIBLE_LIMIT <= CERTAIN_LIMIT
+               && POSSIBLE_LIMIT <= DANGER_ALONE_LIMIT && POSSIBLE_LIMIT <= CERTAIN_ALONE_LIMIT
+               && PRESENT_TENSE_LIMIT <= POSSIBLE_LIMIT);
+static_assert (CONCERN_LIMIT <= FIELD_LIMIT && ONE_CHILD_LIMIT <= FIELD_LIMIT);
+
+SafeguardNoteNews
+safeguard_words_bound_field_news (const SafeguardWords *words)
+{
+  if (words->words->len == 0)
+    return SAFEGUARD_NEWS_ROUTINE;
+  /* The triage may put this in doubt, which changes the points. */
+  if (safeguard_found_states_fostering (words->found))
+    return SAFEGUARD_NEWS_EMERGENCY;
+
+  Scores scores = score_note (words);
+
+  if (scores.danger > get_possible_limit (words)
+      || scores.harm > get_field_limit (words, SAFEGUARD_LEADS_TO_DANGER))
+    return SAFEGUARD_NEWS_EMERGENCY;
+
+  return safeguard_found_states_death (words->found) ? SAFEGUARD_NEWS_INCIDENT
+                                                     : SAFEGUARD_NEWS_ROUTINE;
 }
 
 SafeguardNoteNews
@@ -150,11 +181,9 @@ safeguard_words_find_news (const SafeguardWords *words,
     return SAFEGUARD_NEWS_ROUTINE;
 
   Scores scores = score_note (words);
-  gboolean is_new = is_field ? scores.harm > get_field_limit (words, triage)
+  gboolean is_new = is_field ? scores.harm > get_field_limit (words, triage->level)
                              : may_be_new (words, triage, scores.harm);
   int danger_limit = is_new && !is_field ? EMERGENCY_LIMIT : DANGER_ALONE_LIMIT;
-  int possible_limit
-      = safeguard_found_has_current_danger (words->found) ? PRESENT_TENSE_LIMIT : POSSIBLE_LIMIT;
   gboolean is_danger = triage->level == SAFEGUARD_LEADS_TO_DANGER;
 
   if (is_danger
@@ -163,7 +192,7 @@ safeguard_words_find_news (const SafeguardWords *words,
     return SAFEGUARD_NEWS_EMERGENCY;
   if (scores.danger > CERTAIN_ALONE_LIMIT && scores.harm > INCIDENT_LIMIT && !triage->is_phrase)
     return SAFEGUARD_NEWS_EMERGENCY;
-  if (is_danger ? is_new || scores.danger > possible_limit
+  if (is_danger ? is_new || scores.danger > get_possible_limit (words)
                 : scores.danger > danger_limit && !triage->is_phrase)
     return SAFEGUARD_NEWS_POSSIBLE_EMERGENCY;
   if ((is_new && (scores.harm > INCIDENT_LIMIT || triage->level == SAFEGUARD_LEADS_TO_ENQUIRIES))

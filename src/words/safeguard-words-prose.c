@@ -134,10 +134,12 @@ safeguard_words_read_prose (const char *text, SafeguardProseCheck check)
     return SAFEGUARD_PROSE_TOO_LONG;
 
   g_autofree char *masked = safeguard_words_mask_unanswered (text);
-  SafeguardProse whole = judge (read_text (masked));
+  SafeguardNoteNews least = check == SAFEGUARD_PROSE_FOR_ALL ? SAFEGUARD_NEWS_CONCERN
+                                                             : SAFEGUARD_NEWS_POSSIBLE_EMERGENCY;
+  SafeguardProse whole = judge ((Reading){.news = safeguard_words_read_field (masked, least)});
 
   if (whole < SAFEGUARD_PROSE_DANGER)
-    return check == SAFEGUARD_PROSE_FOR_ALL ? whole : SAFEGUARD_PROSE_ROUTINE;
+    return whole;
 
   SafeguardProse present = read_present (masked, check != SAFEGUARD_PROSE_FOR_DANGER);
 
@@ -431,7 +433,7 @@ only_recounts_condition (const char *text)
 
   g_autoptr (GMatchInfo) list = safeguard_pattern_match (&PATTERN_PAST_CONDITIONS, plain->str);
 
-  return g_match_info_matches (list) && g_match_info_fetch_pos (list, 0, &start, &end)
+  return list != NULL && g_match_info_fetch_pos (list, 0, &start, &end)
          && only_states_decision (g_strndup (plain->str, (gsize)start))
          && only_states_decision (blank_out (g_strdup (plain->str + end), &PATTERN_AFTERMATH));
 }

@@ -63,19 +63,14 @@ static SafeguardPattern fear_for_health = {
     "bab(?:y|ies)|infant|toddler|diabet\\w*|epilep\\w*|asthma\\w*|bath\\w*|bedroom|upstairs|door"};
 /* clang-format on */
 
-static gboolean
-matches (SafeguardPattern *pattern, const char *text)
-{
-  g_autoptr (GMatchInfo) match = safeguard_pattern_match (pattern, text);
-
-  return g_match_info_matches (match);
-}
-
 gboolean
 safeguard_words_only_name_silent_agency (const char *text)
 {
-  return g_regex_match (safeguard_pattern_compile (&silent_agency), text + strspn (text, " \t\r\n"),
-                        G_REGEX_MATCH_ANCHORED, NULL);
+  const char *start = text + strspn (text, " \t\r\n");
+
+  return safeguard_pattern_occurs (&silent_agency, start)
+         && g_regex_match (safeguard_pattern_compile (&silent_agency), start,
+                           G_REGEX_MATCH_ANCHORED, NULL);
 }
 
 char *
@@ -84,13 +79,14 @@ safeguard_words_blank_no_reply (const char *text)
   SafeguardPattern *silence
       = safeguard_words_only_name_silent_agency (text) ? &silent_agency : &no_reply;
 
-  if (!matches (silence, text))
+  if (!safeguard_pattern_occurs (silence, text))
     return NULL;
 
   g_autofree char *rest = safeguard_pattern_blank (&everyday_words, text);
 
-  if (matches (&reported_words, rest) || matches (&fear_for_life, rest)
-      || matches (&fear_for_health, rest))
+  if (safeguard_pattern_occurs (&reported_words, rest)
+      || safeguard_pattern_occurs (&fear_for_life, rest)
+      || safeguard_pattern_occurs (&fear_for_health, rest))
     return NULL;
 
   return safeguard_pattern_blank (silence, text);

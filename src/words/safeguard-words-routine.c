@@ -79,6 +79,12 @@ static SafeguardPattern baby_news = {
     "(?: today| yesterday)?(?=[.;\\n]|$)", NULL};
 /* clang-format on */
 
+gboolean
+safeguard_found_states_fostering (const GArray *found)
+{
+  return safeguard_found_states (found, "privately-fostered");
+}
+
 /* Care by a close relative is not private fostering (Children Act 1989, sections 66 and 105). The
  * carer may only be called an aunt, so this leaves a question. */
 static void
@@ -112,7 +118,7 @@ char *
 safeguard_triage_limit_routine (SafeguardTriage *self, SafeguardWords *words, const char *text)
 {
   GArray *found = words->found;
-  gboolean is_fostered = safeguard_found_states (found, "privately-fostered");
+  gboolean is_fostered = safeguard_found_states_fostering (found);
   gboolean is_with_relative
       = is_fostered && has (text, &with_relative) && !has (text, &other_carer);
   char *absent = NULL;

@@ -9,11 +9,23 @@
 /* Shorter words are not corrected, because "now" and "not" differ by one letter. */
 #define LEAST_MENDED 5
 #define MAX_LETTERS 40
+#define USUAL_LENGTH 100
+#define USUAL_N_WORDS 16
+
+/* The letters, and the bytes before and after them. */
+static constexpr int N_RANKS = 28;
+
+static int
+rank (char byte)
+{
+  return CLAMP ((guint8)byte - 'a' + 1, 0, N_RANKS - 1);
+}
 
 int
 safeguard_texts_find (const SafeguardTexts *texts, const char *text)
 {
-  guint from = 0, to = texts->n;
+  int opening = rank (text[0]) * N_RANKS + (g_ascii_islower (text[0]) ? rank (text[1]) : 0);
+  guint from = texts->by_opening[opening], to = texts->by_opening[opening + 1];
 
   while (from < to)
     {
@@ -76,7 +88,8 @@ add_plain (GString *plain, const char *at)
 static char *
 make_plain (const char *text, GArray *places)
 {
-  GString *plain = g_string_new (NULL);
+  GString *plain = g_string_sized_new (USUAL_LENGTH);
+  gsize n_placed = 0;
   gboolean is_text = g_utf8_validate (text, -1, NULL);
   gunichar before = ' ';
 
@@ -92,8 +105,10 @@ make_plain (const char *text, GArray *places)
         g_string_append (plain, " and ");
       else
         add_plain (plain, at);
-      while (places->len < plain->len)
-        g_array_append_val (places, place);
+      if (places->len < plain->len)
+        g_array_set_size (places, 2 * (guint)plain->len + USUAL_LENGTH);
+      while (n_placed < plain->len)
+        g_array_index (places, gsize, n_placed++) = place;
       before = letter;
     }
 
@@ -126,38 +141,72 @@ is_typo_of (const char *typed, gsize length, const char *word, gsize its_length)
          || strncmp (typed + begin, word + begin + 1, left - 1) == 0;
 }
 
-/* Corrects an unknown word, or returns -1. The first letter is never changed. The word that the
- * lists use most wins a tie. */
-int
-safeguard_words_mend (const SafeguardLexicon *lexicon, const char *typed)
+/* The place in `by_length` of the first word of this @length that starts with @letter or later. */
+static guint
+find_first_with (const SafeguardLexicon *lexicon, gsize length, guint letter)
 {
-  const SafeguardTexts *words = &lexicon->words;
-  gsize length = strlen (typed);
-  const guint32 *uses = lexicon->members.from;
-  guint from = 0, to = words->n;
-  int meant = -1;
+  guint from = lexicon->by_length.from[length], to = lexicon->by_length.from[length + 1];
 
-  if (length < LEAST_MENDED || length > MAX_LETTERS || all_digits (typed))
-    return -1;
   while (from < to)
     {
       guint middle = (from + to) / 2;
 
-      if ((guint8)SAFEGUARD_TEXT_AT (*words, middle)[0] < (guint8)typed[0])
+      if ((guint8)SAFEGUARD_TEXT_AT (lexicon->words, lexicon->by_length.items[middle])[0] < letter)
         from = middle + 1;
       else
         to = middle;
     }
-  for (; from < words->n && SAFEGUARD_TEXT_AT (*words, from)[0] == typed[0]; from++)
-    {
-      const char *word = SAFEGUARD_TEXT_AT (*words, from);
-      gsize its_length = strlen (word);
 
-      if (its_length >= LEAST_MENDED && its_length + 1 >= length && its_length <= length + 1
-          && is_typo_of (typed, length, word, its_length)
-          && (meant < 0 || uses[from + 1] - uses[from] > uses[meant + 1] - uses[meant]))
-        meant = (int)from;
-    }
+  return from;
+}
+
+/* One typo can add one letter to a word's set, and remove one. */
+static gboolean
+has_similar_letters (guint32 one, guint32 other)
+{
+  guint32 added = one & ~other, removed = other & ~one;
+
+  return (added & (added - 1)) == 0 && (removed & (removed - 1)) == 0;
+}
+
+/* The word that the lists use most wins, and then the first in the alphabet. @other may be -1. */
+static gboolean
+is_likelier (const SafeguardLexicon *lexicon, int word, int other)
+{
+  const guint32 *from = lexicon->members.from;
+
+  if (other < 0)
+    return TRUE;
+
+  guint32 uses = from[word + 1] - from[word], other_uses = from[other + 1] - from[other];
+
+  return uses != other_uses ? uses > other_uses : word < other;
+}
+
+/* Corrects an unknown word, or returns -1. The first letter is never changed. */
+int
+safeguard_words_mend (const SafeguardLexicon *lexicon, const char *typed)
+{
+  gsize length = strlen (typed);
+  guint32 letters = 0;
+  int meant = -1;
+
+  if (length < LEAST_MENDED || length > MAX_LETTERS || all_digits (typed))
+    return -1;
+  for (gsize i = 0; i < length; i++)
+    letters |= 1u << (guint8)typed[i] % 32;
+  for (gsize its_length = MAX (length - 1, LEAST_MENDED); its_length <= length + 1; its_length++)
+    for (guint i = find_first_with (lexicon, its_length, (guint8)typed[0]),
+               end = find_first_with (lexicon, its_length, (guint8)typed[0] + 1u);
+         i < end; i++)
+      {
+        int word = lexicon->by_length.items[i];
+
+        if (has_similar_letters (letters, lexicon->letter_sets[word])
+            && is_typo_of (typed, length, SAFEGUARD_TEXT_AT (lexicon->words, word), its_length)
+            && is_likelier (lexicon, word, meant))
+          meant = word;
+      }
 
   return meant;
 }
@@ -189,7 +238,8 @@ safeguard_words_find_stem (const SafeguardLexicon *lexicon, const char *word)
                                                                   : "number-large");
     }
   for (guint i = 0; i < G_N_ELEMENTS (endings); i++)
-    if (g_str_has_suffix (stem, endings[i].ending) && length - strlen (endings[i].ending) >= 3
+    if (length >= strlen (endings[i].ending) + 3
+        && strcmp (stem + length - strlen (endings[i].ending), endings[i].ending) == 0
         && !g_str_has_suffix (stem, "ss"))
       {
         strcpy (stem + length - strlen (endings[i].ending), endings[i].instead);
@@ -311,7 +361,8 @@ split (SafeguardWords *self, const char *text, const GArray *places)
       if (*at != '\0' && is_of_word (at))
         {
           begun = piece->len == 0 ? at : begun;
-          g_string_append_unichar (piece, g_utf8_get_char (at));
+          for (const char *byte = at; byte < g_utf8_next_char (at); byte++)
+            g_string_append_c (piece, *byte);
           continue;
         }
       if (piece->len > 0 && joins (text, at))
@@ -422,14 +473,16 @@ safeguard_words_init (SafeguardWords *self,
                       gboolean keeps_age)
 {
   g_autoptr (GArray) places = g_array_new (FALSE, FALSE, sizeof (gsize));
-  g_autofree char *neutral = safeguard_words_make_neutral (text, keeps_age);
+  char *neutral = safeguard_words_make_neutral (text, keeps_age);
   g_autofree char *plain = make_plain (neutral, places);
   gboolean inside = FALSE;
 
-  *self = (SafeguardWords){.words = g_array_new (FALSE, TRUE, sizeof (SafeguardWord)),
+  *self = (SafeguardWords){.words
+                           = g_array_sized_new (FALSE, TRUE, sizeof (SafeguardWord), USUAL_N_WORDS),
                            .lexicon = lexicon,
                            .text = text,
-                           .letters = g_string_new (NULL)};
+                           .neutral = neutral,
+                           .letters = g_string_sized_new (USUAL_LENGTH)};
   split (self, plain, places);
   find_matches (self);
   for (const char *at = neutral; *at != '\0'; at++)
@@ -465,8 +518,10 @@ safeguard_words_clear (SafeguardWords *self)
   g_array_unref (self->words);
   g_array_unref (self->labelled);
   g_array_unref (self->found);
-  if (!self->is_part)
-    g_string_free (self->letters, TRUE);
+  if (self->is_part)
+    return;
+  g_free (self->neutral);
+  g_string_free (self->letters, TRUE);
 }
 
 guint

@@ -13,6 +13,9 @@ test('words-notes',
 test('words-open-cases',
   executable('test-open-cases', 'test-open-cases.c', include_directories: test_inc, dependencies: internal_dep),
   env: notes_env, suite: ['unit', 'words'], protocol: 'tap')
+test('words-quick-reading',
+  executable('test-quick-reading', 'test-quick-reading.c', include_directories: test_inc, dependencies: internal_dep),
+  env: notes_env, suite: ['unit', 'words'], protocol: 'tap', args: fixed_seed)
 if meson.can_run_host_binaries()
   test('words-learned', python, args: [points_script, 'check', learn_inputs], suite: ['unit', 'words', 'extended', 'sweeps'],
     timeout: 300)
