@@ -235,8 +235,19 @@ function write(value, depth = 0) {
   if (value === null)
     return 'null';
   if (Array.isArray(value) || typeOf(value) === 'Set')
-    return `[${Array.from(value, item => write(item, depth + 1)).join()}]`;
+    return writeItems(value, depth);
   return writeMembers(membersOf(value), depth);
+}
+
+/**
+ * @param {Iterable<unknown>} list
+ * @param {number} depth
+ */
+function writeItems(list, depth) {
+  let items = '';
+  for (const item of list)
+    items += `${items && ','}${write(item, depth + 1)}`;
+  return `[${items}]`;
 }
 
 /**

@@ -36,3 +36,6 @@ gboolean safeguard_patterns_check_names (SafeguardThresholds *thresholds,
 /* Whether a record that has nothing but @facts might show a pattern. */
 gboolean safeguard_patterns_may_match (SafeguardThresholds *thresholds,
                                        const SafeguardFacts *facts);
+/* The same for a pattern that has a response. Any other only asks for a review. */
+gboolean safeguard_patterns_may_suggest_level (SafeguardThresholds *thresholds,
+                                               const SafeguardFacts *facts);

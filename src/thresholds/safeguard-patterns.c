@@ -194,15 +194,16 @@ safeguard_patterns_check_names (SafeguardThresholds *thresholds,
   return safeguard_issue_log_get_n_errors (log) == errors;
 }
 
-gboolean
-safeguard_patterns_may_match (SafeguardThresholds *thresholds, const SafeguardFacts *facts)
+/* Only patterns with a response of @least or more count. */
+static gboolean
+may_match (SafeguardThresholds *thresholds, const SafeguardFacts *facts, SafeguardGrade least)
 {
   for (guint i = 0; i < thresholds->patterns->len; i++)
     {
       const SafeguardHistoryPattern *self = thresholds->patterns->pdata[i];
       gint64 n = 0;
 
-      for (guint j = 0; self->after == NULL && j < self->terms->len; j++)
+      for (guint j = 0; self->after == NULL && self->grade >= least && j < self->terms->len; j++)
         {
           const SafeguardCountTerm *term = &g_array_index (self->terms, SafeguardCountTerm, j);
 
@@ -215,4 +216,16 @@ safeguard_patterns_may_match (SafeguardThresholds *thresholds, const SafeguardFa
     }
 
   return FALSE;
+}
+
+gboolean
+safeguard_patterns_may_match (SafeguardThresholds *thresholds, const SafeguardFacts *facts)
+{
+  return may_match (thresholds, facts, SAFEGUARD_GRADE_NONE);
+}
+
+gboolean
+safeguard_patterns_may_suggest_level (SafeguardThresholds *thresholds, const SafeguardFacts *facts)
+{
+  return may_match (thresholds, facts, SAFEGUARD_GRADE_UNIVERSAL);
 }

@@ -63,6 +63,13 @@ class LevelAloneTest(unittest.TestCase):
         self.assertEqual(found, ask_record(open_area('kent'), *case))
         self.assertIsNotNone(found.suggested_level)
 
+    def test_a_pattern_that_only_asks_for_a_review(self):
+        for area in open_area('rutland'), open_area('leeds'):
+            for fact in list_flags(area):
+                case = sorted({'help-refused', fact}), [], 7
+                with self.subTest(area=area.id, fact=fact):
+                    self.assertEqual(area.find_level(*case), ask_record(area, *case))
+
     def test_danger_is_unknown_until_it_is_given(self):
         find = open_area('rutland').find_level
         self.assertEqual([find([]).danger, find([], ['immediate-danger']).danger, find(['immediate-danger']).danger],
