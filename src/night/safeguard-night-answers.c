@@ -101,7 +101,7 @@ is_in_danger (SafeguardResult *result)
   return safeguard_summary_is_danger (safeguard_result_get_summary (result));
 }
 
-void
+SafeguardResult *
 safeguard_night_check_answer (SafeguardNight *self,
                               SafeguardPlannedRecord *planned,
                               SafeguardAreaRecord *record,
@@ -113,7 +113,7 @@ safeguard_night_check_answer (SafeguardNight *self,
   if (result == NULL)
     {
       safeguard_night_add_failure (self, planned, error);
-      return;
+      return NULL;
     }
   planned->revision = safeguard_area_record_get_revision (record);
   planned->in_danger = is_in_danger (result);
@@ -132,12 +132,14 @@ safeguard_night_check_answer (SafeguardNight *self,
     }
   if (planned->is_omitted
       && (safeguard_night_accepts (self, planned->id) || self->source.is_mapped))
-    return;
+    return g_steal_pointer (&result);
   if (planned->is_open && record->kind->is_about_child)
     count_open (self, SAFEGUARD_NIGHT_OPEN_CASES);
   SAFEGUARD_NODE_FOREACH (id, safeguard_night_get_rule ("lasting-stages"))
     if (find_periods (result, id->text) != NULL)
       count_open (self, id->text);
+
+  return g_steal_pointer (&result);
 }
 
 void

@@ -48,6 +48,26 @@ safeguard_night_count_stored (SafeguardNight *self,
   }
 }
 
+void
+safeguard_night_count_skipped (SafeguardNight *self)
+{
+  for (guint i = 0; i < self->records->len; i++)
+    {
+      SafeguardPlannedRecord *planned = self->records->pdata[i];
+      g_autoptr (GBytes) text = NULL;
+      /* A record that has gone since is not counted, which can only hold the night. */
+      g_autoptr (SafeguardAreaRecord) record
+          = planned->is_skipped ? safeguard_night_open_record (self, planned, &text, NULL) : NULL;
+      g_auto (SafeguardFeedLog) log = {NULL};
+
+      if (record == NULL || !safeguard_area_record_is_fed (record))
+        continue;
+      safeguard_feed_log_init (&log, SAFEGUARD_RECORD (record)->events);
+      planned->n_rows = 0;
+      safeguard_night_count_stored (self, planned, &log);
+    }
+}
+
 char *
 safeguard_night_make_day_key (SafeguardEvent *event, int days_later)
 {

@@ -69,6 +69,7 @@ identify_file (const char *path, gpointer data)
       g_free (record->path);
       record->path = g_strdup (path);
       record->is_new = FALSE;
+      record->is_moved = TRUE;
     }
 }
 

@@ -24,6 +24,19 @@ write_names (SafeguardJson *json, const char *key, GStrv own, const char *const 
   safeguard_json_end_array (json);
 }
 
+gboolean
+safeguard_night_write_given_gaps (const SafeguardNight *self, SafeguardJson *json)
+{
+  const SafeguardFolderSync *options = self->options;
+
+  if (self->source.not_held == NULL && options->not_held == NULL && options->held == NULL)
+    return FALSE;
+  write_names (json, "not-held", self->source.not_held, options->not_held);
+  write_names (json, "held", self->source.held, options->held);
+
+  return TRUE;
+}
+
 static void
 write_options (gpointer data, SafeguardJson *json)
 {
@@ -35,12 +48,7 @@ write_options (gpointer data, SafeguardJson *json)
   safeguard_json_add_optional_text (json, "live-from",
                                     is_new ? self->live_from : options->live_from);
   safeguard_json_add_optional_text (json, "recorded-by", options->recorded_by);
-  if (self->source.not_held != NULL || options->not_held != NULL || options->held != NULL)
-    {
-      write_names (json, "not-held", self->source.not_held, options->not_held);
-      write_names (json, "held", self->source.held, options->held);
-    }
-  else if (is_new)
+  if (!safeguard_night_write_given_gaps (self, json) && is_new)
     {
       safeguard_json_add_optional_text (json, "not-held", self->not_held);
       safeguard_json_add_optional_text (json, "held", self->held);
@@ -109,8 +117,10 @@ safeguard_night_sync_rows (const SafeguardNight *self,
 {
   Options options = {self, safeguard_area_record_get_revision (record) == 0};
   const SafeguardSourceRecord *given = g_hash_table_lookup (self->source.by_id, record->id);
-  SafeguardSyncContext context = {decide_missing (self, record->id), self->is_first_load,
-                                  self->source.is_mapped, given != NULL ? given->settled : NULL,
+  SafeguardSyncContext context = {decide_missing (self, record->id),
+                                  self->is_first_load,
+                                  self->source.is_mapped,
+                                  given != NULL ? given->settled : NULL,
                                   g_hash_table_lookup (self->source.recoded, record->id)};
   g_autoptr (SafeguardDocument) fields
       = safeguard_document_write ("fields", write_options, &options, error);

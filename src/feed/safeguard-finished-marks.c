@@ -1,0 +1,257 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* Reads and writes the marks of a feed's finished records, and checks that they still apply. */
+#include "safeguard-feed-private.h"
+
+#include <glib/gstdio.h>
+
+#include "safeguard-catalogue-private.h"
+#include "safeguard-file-private.h"
+#include "safeguard-fund-text-private.h"
+
+/* Written by digest_source.py. */
+extern const char safeguard_source_digest[];
+
+/* A file has the digest of its other lines, then that of the rules, and then a line for each mark.
+ * Spaces separate a mark's values. */
+enum
+{
+  NAME,
+  STAMP,
+  TEXT_DIGEST,
+  SOURCE_DIGEST,
+  GROUP,
+  SINCE,
+  UNTIL,
+  FIRST_ARRIVAL,
+  LAST_ARRIVAL,
+  LIVE_FROM,
+  N_ROWS,
+  IS_ORDER_ASSUMED,
+  N_VALUES,
+};
+
+static constexpr gsize DIGEST_LENGTH = 32;
+
+struct _SafeguardFinishedMarks
+{
+  GHashTable *by_name;
+  GPtrArray *texts; /* that the marks point into */
+};
+
+char *
+safeguard_finished_make_digest (const char *text, gsize length)
+{
+  char *digest = g_compute_checksum_for_data (G_CHECKSUM_SHA256, (const guchar *)text, length);
+
+  digest[DIGEST_LENGTH] = '\0';
+
+  return digest;
+}
+
+char *
+safeguard_finished_digest_rules (SafeguardCatalogue *catalogue, SafeguardDayNumber day)
+{
+  /* With pinned packs, a result depends on two catalogues. */
+  if (safeguard_catalogue_peek_newest (catalogue) != NULL)
+    return NULL;
+
+  const SafeguardEditions *editions = safeguard_catalogue_peek_editions (catalogue);
+  g_autoptr (GString) text = g_string_new (safeguard_source_digest);
+
+  g_string_append_printf (text, " %s %" G_GINT64_FORMAT, safeguard_get_version (),
+                          safeguard_editions_get_known (editions));
+  for (guint i = 0; i < safeguard_editions_get_n_packs (editions); i++)
+    {
+      const SafeguardPack *pack = safeguard_editions_get_pack (editions, i);
+
+      g_string_append_printf (text, " %s %d %d %d", safeguard_pack_get_digest (pack),
+                              (int)safeguard_pack_get_precedence (pack),
+                              day >= safeguard_pack_get_from (pack),
+                              day > safeguard_last_day_of (pack));
+    }
+
+  return safeguard_finished_make_digest (text->str, text->len);
+}
+
+/* --- a record's file */
+
+/* A program can put back a file's time of modification, but not its time of change. Windows has no
+ * such time, and gives every file the number 0. (transfer full) */
+static char *
+make_stamp (const GStatBuf *about)
+{
+  return about->st_ino != 0 ? g_strdup_printf ("%" G_GUINT64_FORMAT ",%" G_GINT64_FORMAT
+                                               ",%" G_GINT64_FORMAT ",%" G_GINT64_FORMAT,
+                                               (guint64)about->st_ino, (gint64)about->st_size,
+                                               (gint64)about->st_mtime, (gint64)about->st_ctime)
+                            : NULL;
+}
+
+char *
+safeguard_finished_stamp_file (const char *path, const GStatBuf *earlier)
+{
+  GStatBuf about;
+
+  /* A file that changed in this second could change again, and keep its stamp. */
+  return g_stat (path, &about) == 0 && about.st_dev == earlier->st_dev
+                 && about.st_ctime < earlier->st_ctime
+             ? make_stamp (&about)
+             : NULL;
+}
+
+gboolean
+safeguard_finished_mark_has_stamp_of (const SafeguardFinishedMark *self, const char *path)
+{
+  GStatBuf about;
+  g_autofree char *stamp
+      = *self->stamp != '\0' && g_stat (path, &about) == 0 ? make_stamp (&about) : NULL;
+
+  return g_strcmp0 (stamp, self->stamp) == 0;
+}
+
+gboolean
+safeguard_finished_mark_applies (const SafeguardFinishedMark *self,
+                                 const char *path,
+                                 gint64 instant)
+{
+  if (instant < self->since || instant >= self->until)
+    return FALSE;
+  safeguard_file_note_input (path);
+  if (safeguard_finished_mark_has_stamp_of (self, path))
+    return TRUE;
+
+  g_autoptr (GBytes) text = safeguard_file_peek (path, SAFEGUARD_FUND_MAX_BYTES);
+  g_autofree char *digest = text != NULL
+                                ? safeguard_finished_make_digest (g_bytes_get_data (text, NULL),
+                                                                  g_bytes_get_size (text))
+                                : NULL;
+
+  return g_strcmp0 (digest, self->text_digest) == 0;
+}
+
+/* --- the file of marks */
+
+char *
+safeguard_finished_mark_to_line (const SafeguardFinishedMark *self)
+{
+  return g_strdup_printf ("%s %s %s %s %s %" G_GINT64_FORMAT " %" G_GINT64_FORMAT
+                          " %" G_GINT64_FORMAT " %" G_GINT64_FORMAT " %u %u %d\n",
+                          self->name, self->stamp != NULL ? self->stamp : "", self->text_digest,
+                          self->source_digest, self->group, self->since, self->until,
+                          self->first_arrival, self->last_arrival, self->live_from, self->n_rows,
+                          self->is_order_assumed);
+}
+
+char *
+safeguard_finished_marks_make_text (const char *rules, const char *lines)
+{
+  g_autofree char *rest = g_strconcat (rules, "\n", lines, NULL);
+  g_autofree char *digest = safeguard_finished_make_digest (rest, strlen (rest));
+
+  return g_strconcat (digest, "\n", rest, NULL);
+}
+
+/* Ends the value at @rest where @separator is, and moves @rest past that. Returns NULL if there are
+ * no more values. */
+static char *
+take_value (char **rest, char separator)
+{
+  char *value = *rest, *end = value != NULL ? strchr (value, separator) : NULL;
+
+  *rest = end != NULL ? end + 1 : NULL;
+  if (end != NULL)
+    *end = '\0';
+
+  return value;
+}
+
+static gint64
+read_number (const char *text)
+{
+  return g_ascii_strtoll (text, NULL, 10);
+}
+
+static void
+read_line (SafeguardFinishedMarks *self, char *line)
+{
+  char *values[N_VALUES];
+
+  for (guint i = 0; i < N_VALUES; i++)
+    if ((values[i] = take_value (&line, ' ')) == NULL)
+      return;
+
+  SafeguardFinishedMark mark = {.name = values[NAME],
+                                .stamp = values[STAMP],
+                                .text_digest = values[TEXT_DIGEST],
+                                .source_digest = values[SOURCE_DIGEST],
+                                .group = values[GROUP],
+                                .since = read_number (values[SINCE]),
+                                .until = read_number (values[UNTIL]),
+                                .first_arrival = read_number (values[FIRST_ARRIVAL]),
+                                .last_arrival = read_number (values[LAST_ARRIVAL]),
+                                .live_from = (SafeguardDayNumber)read_number (values[LIVE_FROM]),
+                                .n_rows = (guint)read_number (values[N_ROWS]),
+                                .is_order_assumed = read_number (values[IS_ORDER_ASSUMED]) != 0};
+
+  g_hash_table_replace (self->by_name, values[NAME], g_memdup2 (&mark, sizeof mark));
+}
+
+static void
+read_file (SafeguardFinishedMarks *self, const char *path, const char *rules, gsize max_bytes)
+{
+  GStatBuf about;
+  g_autofree char *text = NULL;
+
+  if (g_stat (path, &about) != 0 || !S_ISREG (about.st_mode) || (guint64)about.st_size > max_bytes
+      || !g_file_get_contents (path, &text, NULL, NULL))
+    return;
+
+  char *rest = text;
+  const char *stated = take_value (&rest, '\n');
+  g_autofree char *digest
+      = rest != NULL ? safeguard_finished_make_digest (rest, strlen (rest)) : NULL;
+  const char *own_rules = take_value (&rest, '\n');
+
+  if (g_strcmp0 (digest, stated) != 0 || (rules != NULL && g_strcmp0 (rules, own_rules) != 0))
+    return;
+  while (rest != NULL)
+    read_line (self, take_value (&rest, '\n'));
+  g_ptr_array_add (self->texts, g_steal_pointer (&text));
+}
+
+SafeguardFinishedMarks *
+safeguard_finished_marks_load (const char *folder,
+                               const char *feed,
+                               const char *rules,
+                               gsize max_bytes)
+{
+  SafeguardFinishedMarks *self = g_new (SafeguardFinishedMarks, 1);
+  g_autoptr (GDir) states = g_dir_open (folder, 0, NULL);
+
+  *self = (SafeguardFinishedMarks){g_hash_table_new_full (g_str_hash, g_str_equal, NULL, g_free),
+                                   g_ptr_array_new_with_free_func (g_free)};
+  for (const char *name; states != NULL && (name = g_dir_read_name (states)) != NULL;)
+    if (g_str_has_prefix (name, SAFEGUARD_FINISHED_PREFIX)
+        && (feed == NULL || g_str_equal (name + strlen (SAFEGUARD_FINISHED_PREFIX), feed)))
+      {
+        g_autofree char *path = g_build_filename (folder, name, NULL);
+
+        read_file (self, path, rules, max_bytes);
+      }
+
+  return self;
+}
+
+void
+safeguard_finished_marks_free (SafeguardFinishedMarks *self)
+{
+  g_hash_table_unref (self->by_name);
+  g_ptr_array_unref (self->texts);
+  g_free (self);
+}
+
+const SafeguardFinishedMark *
+safeguard_finished_marks_find (const SafeguardFinishedMarks *self, const char *name)
+{
+  return g_hash_table_lookup (self->by_name, name);
+}
