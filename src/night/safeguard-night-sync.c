@@ -121,7 +121,8 @@ safeguard_night_sync_rows (const SafeguardNight *self,
                                   self->is_first_load,
                                   self->source.is_mapped,
                                   given != NULL ? given->settled : NULL,
-                                  g_hash_table_lookup (self->source.recoded, record->id)};
+                                  g_hash_table_lookup (self->source.recoded, record->id),
+                                  self->advice};
   g_autoptr (SafeguardDocument) fields
       = safeguard_document_write ("fields", write_options, &options, error);
   g_autoptr (SafeguardDocument) rows
