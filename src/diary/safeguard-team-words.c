@@ -6,6 +6,7 @@
 
 #include "safeguard-headline-private.h"
 #include "safeguard-list-private.h"
+#include "safeguard-task-private.h"
 
 char *
 safeguard_team_task_make_name (const SafeguardTeamTask *self)
@@ -14,8 +15,7 @@ safeguard_team_task_make_name (const SafeguardTeamTask *self)
 
   if (!self->has_own_words)
     return g_strdup (self->details->name);
-  /* A warning can be its task with the timing added. */
-  if (strstr (warning, self->details->name) != NULL)
+  if (((const SafeguardAlarm *)self->row->source)->quotes_task)
     return g_strndup (warning, strlen (warning) - (g_str_has_suffix (warning, ".") ? 1 : 0));
 
   return g_strconcat (warning, g_str_has_suffix (warning, ".") ? " " : ". ", self->details->name,
