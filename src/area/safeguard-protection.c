@@ -156,12 +156,17 @@ has_entry (const SafeguardResult *result, SafeguardEvent *entry)
   return FALSE;
 }
 
+/* @settled lists the ids of rows that have been dealt with, and so are not lost. It may be NULL. */
 static gboolean
-loses_row_on (const SafeguardResult *from, const SafeguardResult *to, double day)
+loses_row_on (const SafeguardResult *from,
+              const SafeguardResult *to,
+              const SafeguardNode *settled,
+              double day)
 {
   for (guint i = 0; i < from->entries->len; i++)
     if (safeguard_event_get_day_number (from->entries->pdata[i]) == (SafeguardDayNumber)day
-        && !has_entry (to, from->entries->pdata[i]))
+        && !has_entry (to, from->entries->pdata[i])
+        && !safeguard_node_list_has (settled, safeguard_event_get_id (from->entries->pdata[i])))
       return TRUE;
 
   return FALSE;
@@ -169,14 +174,18 @@ loses_row_on (const SafeguardResult *from, const SafeguardResult *to, double day
 
 /* A stage that a row ends is not lost. */
 static void
-find_lost_stages (GPtrArray *names, SafeguardResult *from, SafeguardResult *to)
+find_lost_stages (GPtrArray *names,
+                  SafeguardResult *from,
+                  SafeguardResult *to,
+                  const SafeguardNode *settled)
 {
   g_autoptr (SafeguardListing) before = from->kind->make_stages (from);
   g_autoptr (SafeguardListing) after = to->kind->make_stages (to);
 
   for (guint i = 0; i < safeguard_listing_get_n_rows (before); i++)
     if (!has_stage (after, safeguard_listing_read_cell (before, i, STAGE_ID).text)
-        && loses_row_on (from, to, safeguard_listing_read_cell (before, i, STAGE_BEGAN).number))
+        && loses_row_on (from, to, settled,
+                         safeguard_listing_read_cell (before, i, STAGE_BEGAN).number))
       g_ptr_array_add (names, g_strdup (safeguard_listing_read_cell (before, i, STAGE_NAME).text));
 }
 
@@ -190,10 +199,11 @@ compare_answers (const SafeguardPlan *before, const SafeguardPlan *after)
       before->answer.tell_family > MAX (after->answer.tell_family, SAFEGUARD_TELL_FAMILY_YES)};
 }
 
-SafeguardLostProtection
-safeguard_lost_protection_find_with (const SafeguardRowTypes *types,
-                                     SafeguardResult *from,
-                                     SafeguardResult *to)
+static SafeguardLostProtection
+find_lost (const SafeguardRowTypes *types,
+           SafeguardResult *from,
+           SafeguardResult *to,
+           const SafeguardNode *settled)
 {
   const SafeguardPlan *before = safeguard_result_peek_plan (from);
   const SafeguardPlan *after = safeguard_result_peek_plan (to);
@@ -212,9 +222,17 @@ safeguard_lost_protection_find_with (const SafeguardRowTypes *types,
         g_ptr_array_add (item->task == NULL ? lost.tasks : lost.parts, (gpointer)item);
     }
   if (from->kind->make_stages != NULL)
-    find_lost_stages (lost.stages, from, to);
+    find_lost_stages (lost.stages, from, to, settled);
 
   return lost;
+}
+
+SafeguardLostProtection
+safeguard_lost_protection_find_with (const SafeguardRowTypes *types,
+                                     SafeguardResult *from,
+                                     SafeguardResult *to)
+{
+  return find_lost (types, from, to, NULL);
 }
 
 SafeguardLostProtection
@@ -223,10 +241,14 @@ safeguard_lost_protection_find (const SafeguardAreaRecord *record,
                                 SafeguardResult *to)
 {
   g_auto (SafeguardRowTypes) types = {};
+  const SafeguardNode *settled
+      = record->extras != NULL
+            ? safeguard_node_get (safeguard_document_get_root (record->extras), "x-settled")
+            : NULL;
 
   safeguard_row_types_init (&types, record);
 
-  return safeguard_lost_protection_find_with (&types, from, to);
+  return find_lost (&types, from, to, settled);
 }
 
 gboolean
