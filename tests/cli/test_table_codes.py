@@ -44,6 +44,7 @@ class CouncilTest(NightTest):
         super().setUp()
         self.rows = {name: [] for name in COLUMNS}
         self.date_format = '%Y-%m-%d'
+        self.n_loads = 0  # Each has its own time, or a list could not show what it changed.
         (self.folder / 'tables').mkdir()
         self.look_after('well-run')
         self.add('s47_enquiry', 'well-run', 440, 435, 'ICPC')
@@ -51,8 +52,8 @@ class CouncilTest(NightTest):
         self.add('cp_plans', 'well-run', 430, 400)
 
     def make_command(self, *options, at=TODAY):
-        return ('sync', 'tables', 'cases', '--area', 'leeds', '--at', f'{TODAY}T02:00', '--live-from', str(TODAY),
-                *options)
+        return ('sync', 'tables', 'cases', '--area', 'leeds', '--at', f'{TODAY}T02:{self.n_loads:02}',
+                '--live-from', str(TODAY), *options)
 
     def add(self, table, child, *cells):
         self.rows[table].append([child, *cells])
@@ -87,6 +88,7 @@ class CouncilTest(NightTest):
 
     def load(self, *options):
         self.write()
+        self.n_loads += 1
         return json.loads(self.run_command(*self.make_command('--json', *options))[1])
 
     def read_list(self):
@@ -107,6 +109,10 @@ class CouncilTest(NightTest):
         out = self.run_command('show', 'cases', '--at', f'{TODAY}T08:00', '--by', 'team', '--json')[1]
         (team,) = json.loads(out)['teams']
         return team['not_checked']
+
+    def list_gone(self):
+        out = self.run_command('show', 'cases', '--at', f'{TODAY}T08:00', '--by', 'team', '--csv')[1]
+        return {row['Record'] for row in csv.DictReader(io.StringIO(out.lstrip('\ufeff'))) if row['Status'] == 'gone'}
 
     def run_caseload(self, *words):
         return self.run_command('caseload', *(f'tables/ssd_{name}.csv' for name in self.rows), '--area', 'leeds',
@@ -129,7 +135,8 @@ class CodesTest(CouncilTest):
         self.refer('B', 80, role='Ottoline Vasquez')
         report = self.load('--draft-codes', 'draft.csv')
         self.assertEqual(sorted(query['place'] for query in report['queries']),
-                         ['invo_professional_role_id', 's47e_s47_outcome_json'])
+                         ['ssd_involvements, invo_professional_role_id', 'ssd_s47_enquiry, s47e_s47_outcome_json'])
+        self.assertIn('ssd_s47_enquiry, s47e_s47_outcome_json', self.run_caseload('--json'))
         self.assertNotIn('Ottoline', json.dumps(report))
         self.assertEqual(self.list_doubts('A'), {'initial-conference'})
         self.assertEqual((self.read_overdue(), self.list_unknown_children()), (set(), {'A'}))
@@ -178,8 +185,41 @@ class CodesTest(CouncilTest):
         self.load()
         self.rows['cla_episodes'][1][3:5] = 100, 'X1'
         self.assertEqual([self.load()[name] for name in ('changed', 'problems')], [1, []])
-        out = self.run_command('show', 'cases', '--at', f'{TODAY}T08:00', '--by', 'team', '--json')[1]
-        self.assertFalse([team for team in json.loads(out)['teams'] if team.get('gone')])
+        self.assertEqual(self.list_gone(), set())
+
+    def give_breaks(self, child, status, stays):
+        self.refer(child, 450)
+        self.add('legal_status', child, stays[0][0], '', status)
+        for start, end in stays:
+            self.add('cla_episodes', child, start, 'S', end, 'E4A' if end else '', start)
+
+    def recode(self, child, status):
+        (row,) = (row for row in self.rows['legal_status'] if row[0] == child)
+        row[-1] = status
+
+    def test_short_breaks_that_become_unknown_lose_no_work(self):
+        self.give_breaks('A', 'V4', [(300, '')])
+        self.load()
+        self.recode('A', 'Respite')
+        self.load()
+        self.assertEqual(self.list_gone(), set())
+        self.assertLessEqual({'looked-after-first-review', 'looked-after-first-visit'}, self.list_steps('A'))
+
+    def test_finished_stays_that_become_short_breaks_lose_no_work(self):
+        self.give_breaks('A', 'Respite', [(day, day - 2) for day in (70, 40, 10)])
+        self.load()
+        self.recode('A', 'V3')
+        self.load()
+        self.assertEqual(self.list_gone(), set())
+
+    def test_a_new_code_that_ends_work_is_shown(self):
+        self.give_breaks('stays', 'V3', [(day, day - 2) for day in (200, 100, 10)])
+        self.give_breaks('care', 'V2', [(300, '')])
+        self.load()
+        self.recode('stays', 'Respite')
+        self.recode('care', 'V4')
+        self.load()
+        self.assertEqual(self.list_gone(), {'stays', 'care'})
 
     def test_no_view_calls_doubted_work_overdue(self):
         def read_states():
@@ -239,6 +279,35 @@ class DatesTest(CouncilTest):
         self.date_format = '%m/%d/%Y'
         self.add('missing', 'well-run', '25/10/2026', '', '', '')
         self.assertEqual([reason['why'] for reason in self.load()['held']], ['dates-changed'])
+
+    def load_missing(self, *episodes):
+        """The other tables have ISO dates. Returns the dates that were read, and the places of the data queries."""
+        for start, end in episodes:
+            self.add('missing', 'well-run', start, end, '', '')
+        places = [query['place'] for query in self.load()['queries']]
+        return {row['at'][:10] for row in self.read_rows('well-run').values() if row['type'] == 'went-missing'}, places
+
+    def test_a_future_start_shows_the_month_first(self):
+        self.assertEqual(self.load_missing(('10/12/2026', '10/12/2026'), ('11/03/2026', '')),
+                         ({'2026-10-12', '2026-11-03'}, ['ssd_missing.csv, line 1']))
+
+    def test_an_end_before_its_start_shows_the_month_first(self):
+        self.assertEqual(self.load_missing(('09/10/2026', '11/02/2026')), ({'2026-09-10'}, ['ssd_missing.csv, line 1']))
+
+    def test_an_end_before_its_start_shows_the_day_first(self):
+        self.assertEqual(self.load_missing(('10/09/2026', '02/11/2026')), ({'2026-09-10'}, []))
+
+    def test_an_assumed_order_is_reported(self):
+        self.assertEqual(self.load_missing(('03/10/2026', '')), ({'2026-10-03'}, ['ssd_missing.csv, line 1']))
+        self.assertIn('YYYY-MM-DD', self.run_caseload('--json'))
+
+    def test_a_booked_visit_is_not_evidence(self):
+        self.add('cla_visits', 'well-run', '01/12/2026', 'Y')
+        self.assertEqual(self.load_missing(('03/10/2026', ''))[0], {'2026-10-03'})
+
+    def test_another_table_can_show_the_day_first(self):
+        self.date_format = '%d/%m/%Y'
+        self.assertEqual(self.load_missing(('03/10/2026', '')), ({'2026-10-03'}, []))
 
     def test_date_before_birth_ends_nothing(self):
         self.add('missing', 'well-run', 2, '01/01/00', '', '')
@@ -319,6 +388,16 @@ class AgreementTest(CouncilTest):
         counts = {row['id']: row['number'] for row in json.loads(self.run_caseload('--json'))['activity']['rows']
                   if 'by' not in row}
         self.assertEqual([counts[name] for name in ('looked-after', 'care-started', 'care-ended')], [3, 1, 1])
+
+    def test_a_move_with_the_same_carer_is_not_a_new_placement(self):
+        for reason in 'PBTU':
+            self.look_after(reason, episodes=[(400, 'S', 200, 'X1'), (200, reason, 100, 'X1'), (100, reason, '', '')])
+        self.write()
+        self.file('placements.csv', 'clap_person_id,clap_cla_placement_start_date,clap_cla_placement_type\n' + ''.join(
+            f'{child},{ago(day)},U6\n' for child in 'PBTU' for day in (400, 200, 100)))
+        (measure,) = (measure for measure in json.loads(self.run_caseload('placements.csv', '--json'))['measures']
+                      if measure['id'] == 'three-or-more-placements')
+        self.assertEqual((measure['numerator'], measure['denominator']), (2, 5))
 
 
 class TeamListTest(CouncilTest):

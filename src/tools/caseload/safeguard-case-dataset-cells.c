@@ -76,8 +76,10 @@ safeguard_dataset_table_find_codes (SafeguardDatasetTable *self,
           = g_strjoin ("_", safeguard_dataset_get_schema (kind)->prefix, own->name, NULL);
       SafeguardCodedColumn *column = g_hash_table_lookup (codes->columns, heading);
 
-      if (column != NULL && !column->is_setting)
-        g_array_append_vals (self->coded, &(Coded){i, own->field, column, g_string_new (NULL)}, 1);
+      if (column == NULL || column->is_setting)
+        continue;
+      column->table = safeguard_dataset_get_schema (kind)->name;
+      g_array_append_vals (self->coded, &(Coded){i, own->field, column, g_string_new (NULL)}, 1);
     }
 
   return find_recorded (self, place + 1, error);

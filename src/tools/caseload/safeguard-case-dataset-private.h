@@ -94,7 +94,7 @@ typedef struct
   gboolean month_first[SAFEGUARD_DATASET_N_ROLES];
   gboolean has_rows;
   GHashTable *unseen; /* the link and date of each visit that did not see a child; or NULL */
-  gboolean follows_month_first; /* only the export's other tables show that order */
+  gboolean follows_month_first; /* none of its own dates shows that order */
   gboolean is_recorded;         /* some row has its "seen" flag, health status or role */
 
   GArray *coded;                      /* its coded columns */
@@ -163,6 +163,10 @@ gboolean safeguard_dataset_table_take_row (SafeguardDatasetTable *self,
 const char *safeguard_dataset_table_find_name (const SafeguardDatasetTable *self,
                                                SafeguardCaseField field,
                                                const char *text);
+/* Decides whether the @tables have the day or the month first, and reports any assumption. */
+gboolean safeguard_dataset_find_date_order (SafeguardCaseRows *rows,
+                                            const GPtrArray *tables,
+                                            GError **error);
 /* Marks each row for an episode of care with its position in a period of care or a series of short
  * breaks. Call it once the dates of birth are known. It sorts the history. */
 void safeguard_dataset_mark_periods (SafeguardCaseRows *rows);

@@ -270,6 +270,12 @@ is_safe_to_repeat (const char *text)
 }
 
 char *
+safeguard_coded_value_locate (const SafeguardCodedValue *self)
+{
+  return g_strjoin (", ", self->column->table, self->column->rules->key, NULL);
+}
+
+char *
 safeguard_coded_value_describe (const SafeguardCodedValue *self, GHashTable *open)
 {
   GString *text = g_string_new (NULL);

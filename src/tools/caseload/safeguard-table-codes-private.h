@@ -14,6 +14,7 @@
 typedef struct
 {
   const SafeguardNode *rules; /* its key is the column's heading */
+  const char *table;          /* such as "ssd_missing". It is NULL until that table is read */
   gboolean is_national, is_list, is_setting;
   GHashTable *known;  /* from a folded value to its meaning */
   GHashTable *cells;  /* from a text in the tables to its value */
@@ -86,6 +87,9 @@ safeguard_case_rows_read_codes_beside (SafeguardCaseRows *rows, const char *path
 /* The values that are not known, with the most open cases first. @open has the IDs of the children
  * with open work, or is NULL. (transfer container) */
 GPtrArray *safeguard_table_codes_list_unknown (const SafeguardTableCodes *self, GHashTable *open);
+/* The table and column of one of them, such as "ssd_missing, miss_missing_episode_type".
+ * (transfer full) */
+char *safeguard_coded_value_locate (const SafeguardCodedValue *self);
 /* Describes one of them, without repeating anything that could be a name. (transfer full) */
 char *safeguard_coded_value_describe (const SafeguardCodedValue *self, GHashTable *open);
 /* A codes file with the unknown values and every existing answer. (transfer full) */
