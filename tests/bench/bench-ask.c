@@ -137,6 +137,43 @@ make_long_case (guint n, guint per_day)
   return g_variant_builder_end (&events);
 }
 
+/* Episodes of mixed events, in the usual order of work. Every date has several. */
+static GVariant *
+make_mixed_case (guint n)
+{
+  static const struct
+  {
+    const char *type;
+    guint days_after;
+  } episode[] = {{"facts", 0},
+                 {"referral-received", 0},
+                 {"referral-decided", 1},
+                 {"child-seen", 0},
+                 {"child-seen", 0},
+                 {"assessment-completed", 0},
+                 {"child-in-need-plan-began", 1},
+                 {"child-seen", 0},
+                 {"child-in-need-plan-ended", 0},
+                 {"case-closed", 1}};
+  g_autoptr (GDate) date = g_date_new_dmy (2, G_DATE_JANUARY, 2018);
+  GVariantBuilder events;
+
+  g_variant_builder_init (&events, G_VARIANT_TYPE ("aa{sv}"));
+  for (guint i = 0; i < n; i++)
+    {
+      guint step = i % G_N_ELEMENTS (episode);
+      char at[sizeof "2018-01-02"];
+
+      g_date_strftime (at, sizeof at, "%Y-%m-%d", date);
+      g_variant_builder_add_value (
+          &events, step == 0 ? SAFEGUARD_FIELDS ("type", "facts", "at", at, "neglect", "yes")
+                             : SAFEGUARD_FIELDS ("type", episode[step].type, "at", at));
+      g_date_add_days (date, episode[step].days_after);
+    }
+
+  return g_variant_builder_end (&events);
+}
+
 int
 main (void)
 {
@@ -174,6 +211,8 @@ main (void)
   compare (area, "1,000 events, one on each date", "concern", make_long_case (1000, 1));
   compare (area, "1,000 events, four on each date", "concern", make_long_case (1000, 4));
   compare (area, "10,000 events, four on each date", "concern", make_long_case (10000, 4));
+  compare (area, "1,000 mixed events, several on each date", "concern", make_mixed_case (1000));
+  compare (area, "10,000 mixed events, several on each date", "concern", make_mixed_case (10000));
 
   return 0;
 }

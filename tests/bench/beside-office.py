@@ -8,6 +8,7 @@ their limit, who came and which figures are missing, and have to agree; pandas i
 The yearly report of the same files stands beside the year's first screen.
 What is compared is time on the processor, the least of three runs."""
 import csv
+import datetime
 import json
 import os
 import pathlib
@@ -17,6 +18,10 @@ import sys
 import tempfile
 
 ON = '2025-12-31'
+VERBS = ('Review', 'Update', 'Publish', 'Audit', 'Agree', 'Share', 'Fund', 'Test')
+THINGS = ('the referral form', 'the neglect strategy', 'the training plan', 'the threshold guide', 'the data set',
+          'the escalation policy', 'the safer sleep leaflet')
+PLACES = ('in schools', 'with GPs', 'for night staff', 'across the borough', 'in early years settings', 'with housing')
 
 
 def by_hand(folder):
@@ -43,10 +48,32 @@ def of_answer(answer):
             answer['attendance']['all']['all']['present'], sum(map(len, answer['figures']['missing_from'].values()))]
 
 
+def vary(sheet, dice):
+    """The cells that differ from one row to the next."""
+    def write(days):
+        return (start + datetime.timedelta(days)).strftime('%d/%m/%Y')
+
+    start = datetime.date(2024, 4, 1) + datetime.timedelta(dice.randrange(500))
+    if sheet == 'actions':
+        is_done = dice.random() < 0.6
+        return {'Action': ' '.join(map(dice.choice, (VERBS, THINGS, PLACES))), 'Raised': write(0),
+                'Due': write(dice.randrange(14, 240)), 'Finished': write(dice.randrange(1, 130)) if is_done else '',
+                'Status': 'Done' if is_done else 'In progress'}
+    if sheet == 'risks':
+        likelihood, impact = dice.randint(1, 5), dice.randint(1, 5)
+        return {'Risk': f'Nobody can {dice.choice(VERBS).lower()} {dice.choice(THINGS)} {dice.choice(PLACES)}',
+                'Likelihood': str(likelihood), 'Impact': str(impact), 'Score': str(likelihood * impact),
+                'Opened': write(0)}
+    if sheet == 'attendance':
+        return {'Present': dice.choice(('Yes', 'Yes', 'Yes', 'Deputy', 'Apologies', 'No'))}
+    return {}
+
+
 def write_copy(office, folder, times):
     """Each copy has groups of its own, up to fifty, and from there on agencies of its own too.
-    The rows are shuffled, because a real sheet does not repeat in a pattern."""
-    count = 0
+    Each action and risk has its own words, dates and scores, and the rows are shuffled, because a real sheet does not
+    repeat in a pattern."""
+    count, dice = 0, random.Random(1)
     for path in office.glob('*.csv'):
         if path.stem == 'ledger':  # pandas is not asked about the money
             continue
@@ -57,8 +84,9 @@ def write_copy(office, folder, times):
             marks = {'Ref': f'{copy:05}', 'Meeting': f'{copy % 50:03}', 'Group': f' {copy % 50}',
                      'Agency': f' {copy // 50}', 'Action': f' {copy}', 'Risk': f' {copy}',
                      'Indicator': f' {copy}', 'Theme': f' {copy}', 'Course': f' {copy}'}
-            copies += [{name: text + marks.get(name, '') for name, text in row.items()} for row in rows]
-        random.Random(1).shuffle(copies)
+            copies += [{name: text + marks.get(name, '') for name, text in {**row, **vary(path.stem, dice)}.items()}
+                       for row in rows]
+        dice.shuffle(copies)
         with (folder / path.name).open('w', newline='') as file:
             writer = csv.DictWriter(file, rows[0].keys())
             writer.writeheader()

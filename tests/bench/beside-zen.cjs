@@ -14,10 +14,14 @@ async function seconds(work) {
   return Object.values(process.cpuUsage(before)).reduce((sum, part) => sum + part) / 1e6;
 }
 
-/** The first run lets the compiler of Node.js settle. */
-async function secondsWhenWarm(work) {
-  await work();
-  return seconds(work);
+/** The jobs take turns, so that they meet the same load. The early rounds let the compiler of Node.js settle. */
+async function timeFastest(jobs, nRounds) {
+  const least = {};
+  for (let round = 0; round < nRounds; round++) {
+    for (const [name, work] of Object.entries(jobs).filter(([, job]) => job))
+      least[name] = Math.min(least[name] ?? Infinity, await seconds(work));
+  }
+  return least;
 }
 
 /** Returns null if the package is not installed. */
@@ -36,11 +40,11 @@ function makeEngine(facts) {
   const library = findPackage('json-rules-engine');
   return library && new library.Engine(facts.map((fact, i) => ({
     conditions: {all: [{fact: fact.replaceAll('-', '_'), operator: 'equal', value: true}]},
-    event: {type: 'level', params: {level: i % 4 + 1}},
-  })));
+    event: {type: 'level', params: {level: 4 - Math.floor(i / 10)}},
+  })), {allowUndefinedFacts: true});
 }
 
-/** The same as a decision table. It is null if ZEN is not installed. */
+/** The same as a decision table, which stops at its first match. It is null if ZEN is not installed. */
 function makeDecision(facts) {
   const zen = findPackage('@gorules/zen-engine');
   if (zen === null)
@@ -49,44 +53,46 @@ function makeDecision(facts) {
   const node = (type, content) => ({id: type, name: type, type, content, position: {x: 0, y: 0}});
   const blank = Object.fromEntries(facts.map(fact => [fact, '']));
   const nodes = [node('inputNode'), node('decisionTableNode', {
-    hitPolicy: 'collect', inputs: facts.map(column), outputs: [column('level')],
-    rules: facts.map((fact, i) => ({...blank, _id: fact, [fact]: 'true', level: `${i % 4 + 1}`})),
+    hitPolicy: 'first', inputs: facts.map(column), outputs: [column('level')],
+    rules: facts.map((fact, i) => ({...blank, _id: fact, [fact]: 'true', level: `${4 - Math.floor(i / 10)}`})),
   }), node('outputNode')];
   const edges = nodes.slice(1).map((to, i) => ({id: `edge-${i}`, sourceId: nodes[i].id, targetId: to.id}));
   return new zen.ZenEngine().createDecision(Buffer.from(JSON.stringify({nodes, edges})));
 }
 
-async function timeConcerns(facts, cases) {
-  const area = await Area.open('kent');
+async function timeConcerns(facts, cases, nRounds) {
+  const area = await Area.open('leeds');
   const decision = makeDecision(facts);
   const engine = makeEngine(facts);
-  const rows = cases.map(one => Object.fromEntries(facts.map(fact => [fact.replaceAll('-', '_'), fact in one])));
-  const present = cases.map(one => Object.keys(one));
-  return {
-    'ZEN': decision ? await secondsWhenWarm(async () => {
-      for (const [i, row] of rows.entries())
-        assert.equal((await decision.evaluate(row)).result.length, Object.keys(cases[i]).length);
-    }) : undefined,
-    'ZEN in batches': decision ? await secondsWhenWarm(async () => {
+  const forms = cases.map(({present, absent, age}) =>
+    Object.fromEntries([...present.map(fact => [fact, true]), ...absent.map(fact => [fact, false]), ['age', age]]));
+  const rows = forms.map(form =>
+    Object.fromEntries(Object.entries(form).map(([key, value]) => [key.replaceAll('-', '_'), value])));
+  return timeFastest({
+    'ZEN': decision && (async () => {
+      for (const row of rows)
+        assert.ok((await decision.evaluate(row)).result.level);
+    }),
+    'ZEN in batches': decision && (async () => {
       for (let first = 0; first < rows.length; first += BATCH_SIZE)
         await Promise.all(rows.slice(first, first + BATCH_SIZE).map(row => decision.evaluate(row)));
-    }) : undefined,
-    'json-rules-engine': engine ? await secondsWhenWarm(async () => {
-      for (const [i, row] of rows.entries())
-        assert.equal((await engine.run(row)).events.length, Object.keys(cases[i]).length);
-    }) : undefined,
-    'the level, Node.js': await secondsWhenWarm(() => {
-      for (const ids of present)
-        assert.ok(area.findLevel(ids).danger);
     }),
-    'the headline, Node.js': await secondsWhenWarm(() => {
-      for (const one of cases) {
+    'json-rules-engine': engine && (async () => {
+      for (const [i, row] of rows.entries())
+        assert.equal((await engine.run(row)).events.length, cases[i].present.length);
+    }),
+    'the level, Node.js': () => {
+      for (const {present, absent, age} of cases)
+        assert.ok(area.findLevel(present, absent, age).danger);
+    },
+    'the headline, Node.js': () => {
+      for (const form of forms) {
         const concern = area.create('concern');
-        concern.add('facts', one);
+        concern.add('facts', form);
         assert.ok(concern.evaluate().summary.headline);
       }
-    }),
-  };
+    },
+  }, nRounds);
 }
 
 async function timeFund(n) {
@@ -98,5 +104,5 @@ async function timeFund(n) {
   }), await seconds(() => assert.equal(area.load(JSON.stringify(fund)).evaluate().fund.incomeTotal, n))];
 }
 
-const {facts, cases, fund} = JSON.parse(readFileSync(0, 'utf8'));
-(fund ? timeFund(fund) : timeConcerns(facts, cases)).then(times => console.log(JSON.stringify(times)));
+const {facts, cases, nRounds, fund} = JSON.parse(readFileSync(0, 'utf8'));
+(fund ? timeFund(fund) : timeConcerns(facts, cases, nRounds)).then(times => console.log(JSON.stringify(times)));

@@ -4,8 +4,8 @@
 Usage: beside-zen.py NODE-PACKAGE
 
 It measures the level alone, a concern's headline, and funds of two sizes. If NODE_PATH leads to @gorules/zen-engine or
-json-rules-engine, it also measures that rules engine with 12 rules, from Node.js. They give only a level, so only the
-level is compared with them. The programs take turns, so that they meet the same load.
+json-rules-engine, it also measures that rules engine with 40 rules, from Node.js. They give only a level, so only the
+level is compared with them.
 """
 import json
 import pathlib
@@ -16,12 +16,24 @@ import time
 
 from safeguard import Area
 
-FACTS = ['abuse', 'additional-need', 'bullying', 'disabled', 'domestic-abuse', 'exploitation', 'goes-missing',
-         'immediate-danger', 'neglect', 'self-harm', 'significant-harm', 'young-carer']
-CHANCE = random.Random(46)
-CASES = [{fact: True for fact in FACTS if CHANCE.random() < 0.18} for _ in range(2000)]
-ROUNDS = 5
+# The first 12 are the most common.
+FACTS = '''abuse significant-harm immediate-danger neglect domestic-abuse exploitation goes-missing self-harm disabled
+    young-carer bullying additional-need radicalisation home-educated anti-social-behaviour excluded-from-school
+    help-refused harmful-practice significant-welfare-concern death-sudden-unexplained child-mental-ill-health
+    abuse-or-neglect-known-or-suspected hurt-in-domestic-abuse kinship-care sibling-harmed access-refused
+    child-protection-plan harms-others illness-in-the-family child-died seen-at-hospital looked-after sexual-abuse
+    unborn-child unattended-stillbirth child-back unexplained-injury good-progress signs-of-harm
+    in-police-protection'''.split()
+N_CASES, ROUNDS = 1500, 5
 PEERS = ('ZEN', 'ZEN in batches', 'json-rules-engine')
+
+
+def make_case(dice):
+    """Up to six facts that are present, a few that are absent, and an age."""
+    size = dice.choice((1, 2, 2, 3, 4, 6))
+    present = {dice.choice(FACTS[:12] if dice.random() < 0.4 else FACTS) for _ in range(size)}
+    absent = {'significant-harm', 'immediate-danger', *dice.choices(FACTS[6:20], k=3)} - present
+    return {'present': sorted(present), 'absent': sorted(absent), 'age': dice.randrange(18)}
 
 
 def seconds(work):
@@ -36,15 +48,16 @@ def in_node(**job):
     return json.loads(done.stdout)
 
 
-def find_levels(area):
-    for facts in CASES:
-        assert area.find_level(list(facts)).danger != ''
+def find_levels(area, cases):
+    for case in cases:
+        assert area.find_level(**case).danger != ''
 
 
-def read_headlines(area):
-    for facts in CASES:
+def read_headlines(area, cases):
+    for case in cases:
         concern = area.create('concern')
-        concern.add('facts', facts)
+        concern.add('facts', {**dict.fromkeys(case['present'], True), **dict.fromkeys(case['absent'], False),
+                              'age': case['age']})
         assert concern.evaluate().summary.headline
 
 
@@ -63,14 +76,15 @@ def time_fund(n):
 
 
 def main():
-    area = Area.open('kent')
-    rounds = [{**in_node(facts=FACTS, cases=CASES), 'the level, Python': seconds(lambda: find_levels(area)),
-               'the headline, Python': seconds(lambda: read_headlines(area))} for _ in range(ROUNDS)]
-    least = {name: min(one[name] for one in rounds) / len(CASES) for name in rounds[0]}
+    area, dice = Area.open('leeds'), random.Random(46)
+    cases = [make_case(dice) for _ in range(N_CASES)]
+    least = in_node(facts=FACTS, cases=cases, nRounds=ROUNDS)
+    for name, work in ('the level, Python', find_levels), ('the headline, Python', read_headlines):
+        least[name] = min(seconds(lambda: work(area, cases)) for _ in range(ROUNDS))
     for name, each in least.items():
         peers = [peer for peer in PEERS if peer in least and name == 'the level, Node.js']
         ratios = ''.join(f'  {each / least[peer]:.2f} times {peer}' for peer in peers)
-        print(f'{name:22} {each * 1e6:6.1f} us{ratios}')
+        print(f'{name:22} {each / N_CASES * 1e6:6.1f} us{ratios}')
     for n in (10_000, 100_000):
         for name, (add, evaluate) in (('Python', time_fund(n)), ('Node.js', in_node(fund=n))):
             print(f'a fund of {n:7,} events, {name:8} add {add:5.2f} s, load and evaluate {evaluate:5.2f} s')

@@ -22,6 +22,9 @@ CONCERNS = ('School rang to say that she came in without a coat again and was hu
 HEADINGS = ('staffing', 'scrutiny', 'training', 'communications', 'venues', 'other-costs')
 SIGNS = ('neglect', 'abuse', 'domestic-abuse', 'self-harm', 'goes-missing', 'additional-need', 'disabled',
          'young-carer', 'significant-harm', 'immediate-danger', 'bullying', 'exploitation')
+PURCHASES = ('Venue hire', 'Salary recharge', 'Independent reviewer', 'Printing', 'Website hosting',
+             'Neglect course, trainer', 'Leaflets on safer sleep')
+PAYEES = ('Oak Hall', 'Northern Print', 'Bright Training Ltd', 'the council', 'Webworks', 'Town Library')
 PARTNERS = ('local-authority', 'health', 'police')
 
 # Each event, with the days since the first.
@@ -96,14 +99,18 @@ def make_council_case(area: Any, name: str, dice: random.Random) -> str:
 
 
 def make_fund(size: int, dice: random.Random) -> str:
-    """Five years of receipts, and of spending under six headings. Each entry says who recorded it."""
+    """Five years of receipts and payments, as another program would write them. Each payment has its own note, and
+    many are entered some days late."""
     events = []
     for number in range(size):
-        day = FUND_START + timedelta(number * FUND_DAYS // size)
-        if number % 4 == 0:
-            fields = {'type': 'received', 'from': dice.choice(PARTNERS), 'pence': dice.randrange(10**5, 10**6)}
+        entered = FUND_START + timedelta(number * FUND_DAYS // size)
+        day = max(entered - timedelta(dice.choice((0, 0, 1, 3, 9, 25))), FUND_START)
+        if number % 15 == 0:
+            fields = {'type': 'received', 'from': dice.choice(PARTNERS), 'pence': dice.randrange(10**6, 3 * 10**6)}
         else:
-            fields = {'type': 'spent', 'heading': dice.choice(HEADINGS), 'pence': dice.randrange(10**3, 10**5)}
-        events.append({'id': f'e{number}', 'at': str(day), 'recorded': f'{day}T12:00:00Z',
+            note = f'{dice.choice(PURCHASES)}, {dice.choice(PAYEES)}, {day:%B %Y}, INV{dice.randrange(10**6)}'
+            fields = {'type': 'spent', 'heading': dice.choice(HEADINGS), 'pence': dice.randrange(10**3, 10**5),
+                      'note': note}
+        events.append({'id': f'{dice.getrandbits(128):032x}', 'at': str(day), 'recorded': f'{entered}T12:00:00Z',
                        'recorded-by': f'u-{dice.randrange(9)}', **fields})
     return json.dumps({'safeguard-record': 1, 'kind': 'fund', 'id': 'f', 'area': 'leeds', 'events': events})
