@@ -1,82 +1,112 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""council-tables.py SAFEGUARD [THOUSANDS...]: times `safeguard sync` on a council's Standard Safeguarding Dataset.
+"""Times a night's `safeguard sync` and its list by team, beside an analyst's SQL on the same tables.
 
-It invents 100 open and 900 closed children, and repeats them under new IDs. The night is the next working day's.
+It invents a council's Standard Safeguarding Dataset, in which one child in seven or eight is open and 40 have overdue
+work. The night is the one after the first load. DuckDB is included if this Python has it.
 """
-import csv
+import argparse
 import importlib
+import importlib.util
 import json
+import multiprocessing
 import os
 import pathlib
 import subprocess
 import sys
 import tempfile
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / 'morning'))
+HERE = pathlib.Path(__file__).resolve().parent
+sys.path.insert(0, str(HERE.parent / 'morning'))
 histories = importlib.import_module('histories')
 exports = importlib.import_module('exports')
+faults = importlib.import_module('faults')
 
 FIRST_DAY = histories.TODAY
 NEXT_DAY = FIRST_DAY + histories.days(1)
-SHARED_TABLES = 'professionals', 'department'
+# The tables cover six years of the eight that are invented.
+INVENTED_PER_CHILD = 1.21
 
 
-def invent():
-    """Leaves 100 open and 900 closed children, and any who first arrive in the night."""
-    histories.rng.seed(17)
-    histories.well_run(1900)
-    tables = exports.export(FIRST_DAY, 'liquidlogic')
-    is_open = {line[1] for line in tables['cin_episodes'][1:] if line[4] == 'N' and line[6] == 'NULL'}
-    closed = {line[1] for line in tables['cin_episodes'][1:]} - is_open
-    kept = {*sorted(is_open)[:100], *sorted(closed)[:900]}
-    assert len(kept) == 1000
-    for child in histories.tables['person']:
-        child['gone'] = exports.id_of(child['id']) not in kept and child['created'] != FIRST_DAY
+def write_tables(top, n_children, seed):
+    histories.rng.seed(seed)
+    for count, _, route, ago, ages, edits, _ in faults.FAULTS:
+        for _ in range(count):
+            faults.subject(route, ago, ages, edits)
+    histories.well_run(int(n_children * INVENTED_PER_CHILD))
+    (top / 'ours.yaml').write_text(histories.OVERLAY)
+    for day in FIRST_DAY, NEXT_DAY:
+        (top / str(day)).mkdir()
+        tables = exports.export(day, 'liquidlogic')
+        for name, lines in tables.items():
+            (top / str(day) / f'ssd_{name}.csv').write_bytes(exports.to_csv(lines).encode())
+    print(f'The tables have {sum(len(lines) - 1 for lines in tables.values()):,} rows', flush=True)
 
 
-def write(folder, day, copies):
-    """Returns the number of rows."""
-    total = 0
-    for name, (headings, *lines) in exports.export(day, 'liquidlogic').items():
-        keys = [heading.endswith('_id') and 'professional' not in heading and name not in SHARED_TABLES
-                for heading in headings]
-        with open(folder / f'ssd_{name}.csv', 'w', newline='') as file:
-            writer = csv.writer(file)
-            writer.writerow(headings)
-            for copy in range(1 if name in SHARED_TABLES else copies):
-                writer.writerows([f'{copy}-{cell}' if is_key and cell not in ('NULL', '-1') else cell
-                                  for cell, is_key in zip(line, keys)] for line in lines)
-                total += len(lines)
-    return total
-
-
-def run(*arguments):
+def run(*command):
     """The processor time in seconds, the peak memory in MB, and the output."""
-    with tempfile.TemporaryFile() as output:
-        process = subprocess.Popen([sys.argv[1], *arguments], stdout=output, stderr=subprocess.STDOUT)
+    with tempfile.TemporaryFile() as output, tempfile.TemporaryFile() as errors:
+        process = subprocess.Popen(command, stdout=output, stderr=errors)
         _, status, usage = os.wait4(process.pid, 0)
         output.seek(0)
+        errors.seek(0)
         if status != 0:
-            sys.exit(f'safeguard {arguments[0]} failed: {output.read(2000)}')
+            sys.exit(f'{command[1]} failed: {errors.read(1000)} {output.read(1000)}')
         return usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024, output.read()
 
 
-def measure(copies):
-    with tempfile.TemporaryDirectory() as top:
-        tables, cases = pathlib.Path(top, 'tables'), pathlib.Path(top, 'cases')
-        tables.mkdir()
-        sync = 'sync', tables, cases, '--area', 'leeds', '--json', '--at'
-        n_rows = write(tables, FIRST_DAY, copies)
-        first, first_memory, created = run(*sync, f'{FIRST_DAY}T02:00', '--live-from', str(FIRST_DAY))
-        write(tables, NEXT_DAY, copies)
-        night, memory, changed = run(*sync, f'{NEXT_DAY}T02:00')
-        listing, list_memory, _ = run('show', cases, '--by', 'team', '--at', f'{NEXT_DAY}T08:00', '--csv')
-    print(f'{json.loads(created)["created"]:,} children in {n_rows:,} rows: the list by team takes {listing:.1f} s, in '
-          f'{list_memory:.0f} MB. The first load takes {first:.1f} s ({first / listing:.1f} times as long), in '
-          f'{first_memory:.0f} MB. The night changes {json.loads(changed)["changed"]:,} records, and takes '
-          f'{night:.1f} s ({night / listing:.1f} times), in {memory:.0f} MB', flush=True)
+def sync(program, top, cases, day):
+    return run(program, 'sync', top / str(day), top / cases, '--area', 'rutland', '--live-from', str(FIRST_DAY),
+               '--at', f'{day}T02:00', '--packs', top / 'ours.yaml', '--json')
 
 
-invent()
-for size in map(int, sys.argv[2:] or (5, 50)):
-    measure(size)
+def show(program, top, cases):
+    return run(program, 'show', top / cases, '--by', 'team', '--at', f'{NEXT_DAY}T08:00', '--packs', top / 'ours.yaml',
+               '--csv')
+
+
+def time_programs(programs, top):
+    """Each job is run by one program straight after the other. Returns the first's time for a night and a list."""
+    jobs = {'first load': lambda program, cases: sync(program, top, cases, FIRST_DAY),
+            'night': lambda program, cases: sync(program, top, cases, NEXT_DAY),
+            'list': lambda program, cases: show(program, top, cases)}
+    results = {}
+    for name, job in jobs.items():
+        results[name], *others = [job(program, f'cases-{number}') for number, program in enumerate(programs)]
+        seconds, memory, _ = results[name]
+        ratios = ''.join(f', which is {seconds / other[0]:.2f} times the other build' for other in others)
+        print(f'The {name} takes {seconds:.1f} s in {memory:.0f} MB{ratios}', flush=True)
+    state = json.loads((top / 'cases-0/.last-night/rutland-concern').read_text())
+    print(f'Of {json.loads(results["first load"][2])["created"]:,} children, {state["measurements"]["open"]["case"]:,} '
+          f'are open, and the night changes {json.loads(results["night"][2])["changed"]:,}', flush=True)
+    return results['night'][0] + results['list'][0]
+
+
+def time_sql(top, ours):
+    lists = []
+    for engine in 'sqlite', *(['duckdb'] if importlib.util.find_spec('duckdb') else []):
+        seconds, _, output = run(sys.executable, HERE / 'overdue_sql.py', engine, top / str(NEXT_DAY), str(NEXT_DAY))
+        lists.append(sorted(output.splitlines()))
+        print(f'The night and the list take {ours / seconds:.1f} times as long as {engine} ({seconds:.2f} s)')
+    if not lists[0] or lists[0] != lists[-1]:
+        sys.exit('The SQL found nothing, or the two databases disagree')
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument('programs', nargs='+', metavar='SAFEGUARD', help='the command, and any other build of it')
+    parser.add_argument('--children', type=int, default=25000)
+    parser.add_argument('--seed', type=int, default=7)
+    parser.add_argument('--keep', type=pathlib.Path, help='a new folder for the tables and the records')
+    options = parser.parse_args()
+    with tempfile.TemporaryDirectory() as folder:
+        top = options.keep or pathlib.Path(folder)
+        top.mkdir(exist_ok=True)
+        # A child process starts with its parent's peak memory, so the tables are made in another.
+        writer = multiprocessing.Process(target=write_tables, args=(top, options.children, options.seed))
+        writer.start()
+        writer.join()
+        time_sql(top, time_programs(options.programs, top))
+
+
+if __name__ == '__main__':
+    main()
