@@ -117,12 +117,22 @@ safeguard_night_sync_rows (const SafeguardNight *self,
 {
   Options options = {self, safeguard_area_record_get_revision (record) == 0};
   const SafeguardSourceRecord *given = g_hash_table_lookup (self->source.by_id, record->id);
+  g_autofree char *list = given != NULL && given->other_readings != NULL
+                              ? g_strconcat (given->other_readings->str, "]", NULL)
+                              : NULL;
+  g_autoptr (SafeguardDocument) others
+      = list != NULL ? safeguard_document_read_record ("rows", list, strlen (list), error) : NULL;
+
+  if (list != NULL && others == NULL)
+    return NULL;
+
   SafeguardSyncContext context = {decide_missing (self, record->id),
                                   self->is_first_load,
                                   self->source.is_mapped,
                                   given != NULL ? given->settled : NULL,
                                   g_hash_table_lookup (self->source.recoded, record->id),
-                                  self->advice};
+                                  self->advice,
+                                  others != NULL ? safeguard_document_get_root (others) : NULL};
   g_autoptr (SafeguardDocument) fields
       = safeguard_document_write ("fields", write_options, &options, error);
   g_autoptr (SafeguardDocument) rows
@@ -166,7 +176,9 @@ safeguard_source_make_record (const SafeguardSource *self,
       = rows != NULL
             ? safeguard_area_record_sync_node (
                   record, safeguard_document_get_root (rows), safeguard_document_get_root (fields),
-                  (SafeguardSyncContext){SAFEGUARD_MISSING_EXPECTED, TRUE, TRUE}, NULL, error)
+                  (SafeguardSyncContext){SAFEGUARD_MISSING_EXPECTED, TRUE, TRUE,
+                                         .ignores_losses = TRUE},
+                  NULL, error)
             : NULL;
 
   return table != NULL ? g_steal_pointer (&record) : NULL;

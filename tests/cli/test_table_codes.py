@@ -212,6 +212,27 @@ class CodesTest(CouncilTest):
         self.load()
         self.assertEqual(self.list_gone(), set())
 
+    def test_an_unknown_value_does_not_replace_a_transfer_or_a_placement_at_home(self):
+        self.add('person', 'A', 3700, '', '')
+        self.add('cin_episodes', 'A', 40, 'Transfer in conference', 'N', '')
+        self.add('involvements', 'A', 40, '', 'CW', 'North')
+        self.give_breaks('B', 'C1', [(19, '')])
+        self.add('cla_visits', 'B', 15, 'Y')
+        self.file('tables/ssd_cla_placement.csv', 'clap_person_id,clap_cla_placement_start_date,clap_cla_placement_type\n'
+                                                  f'B,{ago(19)},P1\nwell-run,{ago(400)},U6\n')
+        self.load()
+        before = {row[:2] + row[3:] for row in self.read_list() if row[1]}
+        self.assertIn('transfer-in-conference', self.list_steps('A'))
+        self.rows['cin_episodes'][1][2] = 'Transfer CPC'
+        self.recode('B', 'Interim')
+        self.assertEqual(self.load()['problems'], [])
+        self.assertEqual(({row[:2] + row[3:] for row in self.read_list() if row[1]}, self.list_gone()), (before, set()))
+        self.assertIn('transfer-in-conference', self.list_doubts('A'))
+        self.assertEqual(self.load()['changed'], 0)
+        self.file('tables/safeguard-codes.csv', 'column,value,means\ncine_referral_outcome_json,Transfer CPC,assessment\n')
+        self.load()
+        self.assertNotIn('transfer-in-conference', self.list_steps('A'))
+
     def test_a_new_code_that_ends_work_is_shown(self):
         self.give_breaks('stays', 'V3', [(day, day - 2) for day in (200, 100, 10)])
         self.give_breaks('care', 'V2', [(300, '')])

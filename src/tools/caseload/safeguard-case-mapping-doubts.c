@@ -121,6 +121,7 @@ note_referral (SafeguardCaseMapping *self)
              >= referral->from)
     return;
   safeguard_case_mapping_doubt (self, "referral");
+  safeguard_case_mapping_doubt (self, "transfer");
   if (find_latest (self, KIND (ASSESSMENT)) < referral->from)
     safeguard_case_mapping_doubt (self, "assessment");
 }
