@@ -2,6 +2,7 @@
 /* Takes totals and balances out of the ledgers, and asks about those that do not add up. */
 #include "safeguard-office-budget-private.h"
 
+#include "safeguard-funding-private.h"
 #include "safeguard-ledger-private.h"
 
 #include <string.h>
