@@ -58,6 +58,7 @@ digest_source (const SafeguardNight *self, const SafeguardPlannedRecord *planned
   safeguard_json_end_object (json);
   for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
     safeguard_json_put_text (json, texts[i]);
+  safeguard_json_put_text (json, given->other_readings != NULL ? given->other_readings->str : NULL);
   for (guint i = 0; given->settled != NULL && i < given->settled->len; i++)
     safeguard_json_put_text (json, given->settled->pdata[i]);
   safeguard_json_end_array (json);
