@@ -31,7 +31,7 @@ test('who is overdue, and the measures', async () => {
   await page.fill('#find', 'c-1');
   assert.equal(await page.locator('.sg-list tbody tr').innerText().then(text => text.split(/\s/)[0]), 'C-10');
   const [download] = await Promise.all([page.waitForEvent('download'), page.click('text=Save the overdue list')]);
-  assert.match(await readFile(await download.path(), 'utf8'), /"C-07","Review conference","overdue","[\d-]+","2024-02-06"/);
+  assert.match(await readFile(await download.path(), 'utf8'), /"C-07","","","plan-review","Review conference","2023-11-06","2024-02-06",54\r/);
   await page.click('text=Change the date');
   await page.fill('#day', '2024-03-01');
   await page.getByRole('button', {name: 'Show', exact: true}).click();

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 import {AXE, resize, saved, showCaseloadOn, start} from './browser.mjs';
+import {task} from './task.mjs';
 
 let pages;
 before(async () => {
@@ -37,7 +38,7 @@ test('team and worker, and one team alone', async () => {
   await page.selectOption('#team', {label: 'No team recorded'});
   assert.deepEqual(await rows.locator('th').allInnerTexts(), ['A-5']);
   const sheet = await saved(page, page.getByRole('button', {name: 'Save the overdue list'}));
-  assert.match(sheet.text, /"A-1","Assessment","overdue","[\d-]+","2023-12-04","North","P\. Lane"/);
+  assert.match(sheet.text, /"A-1","North","P\. Lane","assessment","Assessment","2023-10-02","2023-12-04",118\r/);
   assert.match(sheet.text.split('\r\n')[1], /"incomplete"/);
   assert.deepEqual(page.troubles, []);
 });
@@ -126,6 +127,37 @@ test('the rows that were chosen are saved, and paper says which are left out', a
   await page.emulateMedia({media: null});
   await page.getByRole('link', {name: 'overdue', exact: true}).click();
   assert.equal(await page.locator('.sg-list tbody tr').count(), 3);
+});
+
+test('a filtered list keeps its warning, and only its own children’s work that is not known', async () => {
+  const page = await pages.open('#caseload');
+  const list = LIST.replaceAll('North', '"-North ""A"""').replace('P. Lane', '"P.\r\nLane"');
+  await page.setInputFiles('#files', {name: 'cases.csv', mimeType: 'text/csv', buffer: Buffer.from(list)});
+  await showCaseloadOn(page, '2024-03-31');
+  await page.getByRole('heading', {name: /^3 tasks were overdue/}).waitFor();
+  for (const [team, id, expected] of [
+    ['All teams', '', ['A-1 assessment', 'A-2 assessment', 'A-5 assessment', 'A-6 incomplete', 'A-8 incomplete']],
+    ['-North "A"', '', ['A-1 assessment', 'A-6 incomplete', 'A-8 incomplete']],
+    ['No team recorded', '', ['A-5 assessment']],
+    ['All teams', 'a-8', ['A-8 incomplete']]]) {
+    await page.selectOption('#team', {label: team});
+    await page.fill('#find', id);
+    const {text} = await saved(page, page.getByRole('button', {name: 'Save the filtered list'}));
+    const rows = [...text.matchAll(/^"(A-\d|)",.*?,"(assessment|incomplete)",/gms)].map(([, child, duty]) => `${child} ${duty}`);
+    assert.deepEqual(rows, [' incomplete', ...expected], team);
+  }
+});
+
+task('the overdue list names work that is not known, even if nothing is overdue', () => pages, async ({open: openScreen, check}) => {
+  const page = await openScreen('#caseload');
+  const [headings, , , completed, , , , , impossibleDate] = LIST.split('\n');
+  await page.setInputFiles('#files', {name: 'cases.csv', mimeType: 'text/csv', buffer: Buffer.from(`${headings}\n${completed}\n${impossibleDate}\n`)});
+  await showCaseloadOn(page, '2024-03-31');
+  await page.getByRole('heading', {name: /^It is not known whether .* overdue on Sunday 31 March 2024/}).waitFor();
+  const {text} = await saved(page, page.getByRole('button', {name: 'Save the overdue list'}));
+  assert.deepEqual(text.trim().split('\r\n').slice(1).map(line => line.split(',').slice(0, 4).join()),
+    ['"","","","incomplete"', '"A-8","North","P. Lane","incomplete"']);
+  await check('caseload-not-known');
 });
 
 test('paper has every row of every list', async () => {

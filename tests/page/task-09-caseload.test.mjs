@@ -29,8 +29,11 @@ task('save the overdue list from a census', () => pages, async ({open, check, si
   assert.equal(await page.innerText('#errors'), '');
   const overdue = await save(page, 'Save the overdue list');
   assert.equal(overdue.name, 'overdue-2024-03-31.csv');
-  assert.equal(overdue.text.match(/"overdue"/g).length, 3);
-  assert.match(overdue.text, /"C-07","Review conference","overdue","[\d-]+","2024-02-06"/);
+  // The census leaves out reviews of looked-after children, so the first row is a warning.
+  assert.deepEqual(overdue.text.trim().split('\r\n').map(line => line.split(',')[3]),
+    ['"duty"', '"incomplete"', '"plan-review"', '"assessment"', '"conference"']);
+  // 6 February to 31 March 2024 is 23 + 31 days.
+  assert.match(overdue.text, /"C-07","","","plan-review","Review conference","2023-11-06","2024-02-06",54\r/);
 
   // One assessment was completed in June, after 33 working days, and one in August, after 59.
   const assessments = await trendRows(page);

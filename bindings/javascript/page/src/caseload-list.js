@@ -34,17 +34,41 @@ export function saveList(name, csv) {
   return 'The list contains information about children. Keep it secure.';
 }
 
+// A line break inside quotes does not end a line.
+const CSV_LINE = /(?:"[^"]*"|[^"\r])*\r\n/g;
+const INCOMPLETE_LINE = /^"(?<child>(?:[^"]|"")*)","(?<team>(?:[^"]|"")*)","(?:[^"]|"")*","incomplete",/;
+
 /**
- * Keeps the lines for the chosen rows. The headings, and any line about unchecked work, come before all the rows.
- * @param {string} csv
- * @param {Row[]} all
- * @param {Set<Row>} chosen
+ * Returns a cell's text, without the apostrophe that stops a spreadsheet from reading it as a formula.
+ * @param {string} cell
  */
-function filterLines(csv, all, chosen) {
-  const lines = csv.split('\r\n').slice(0, -1);
-  const first = lines.length - all.length;
-  return lines.filter((_, place) => place < first || chosen.has(all[place - first])).map(line => `${line}\r\n`).join('');
+const cellText = cell => cell.replaceAll('""', '"').replace(/^'(?=[-=+@])/, '');
+
+/**
+ * Keeps the headings, the warning about the whole list, the chosen rows, and the wanted children's work that is not known.
+ * @param {string} csv
+ * @param {Row[]} all in the order of their lines
+ * @param {Set<Row>} chosen
+ * @param {(row: Pick<Row, 'child' | 'team'>) => boolean} isWantedChild
+ */
+function filterLines(csv, all, chosen, isWantedChild) {
+  const [headings, ...lines] = csv.match(CSV_LINE) ?? [];
+  let place = 0;
+  return [headings, ...lines.filter(line => {
+    const unknown = INCOMPLETE_LINE.exec(line)?.groups;
+    return unknown ? !unknown.child || isWantedChild({child: cellText(unknown.child), team: cellText(unknown.team) || null})
+      : chosen.has(all[place++]);
+  })].join('');
 }
+
+/**
+ * Returns whether a child passes the filters by ID and by team.
+ * @param {string} id part of an ID
+ * @param {string} team the value of an option
+ * @returns {(row: Pick<Row, 'child' | 'team'>) => boolean}
+ */
+const childFilter = (id, team) => row => row.child.toLowerCase().includes(id.toLowerCase())
+  && (team === '' || (team === 'none' ? row.team === null : row.team === team.slice(5)));
 
 /**
  * The children by what is overdue or due soon, to be narrowed down.
@@ -81,9 +105,10 @@ export function overdueList(overdue, soon, date, again) {
   const prepare = async () => {
     const isSoon = show.value === 'soon';
     const wanted = new Set(chosen);
+    const isWantedChild = childFilter(find.value.trim(), team.value);
     const answer = await again({csv: isSoon ? 'due_soon' : 'overdue'});
     return answer && {name: `${isSoon ? 'due-soon' : 'overdue-filtered'}-${date}.csv`,
-      csv: filterLines(answer.csv, isSoon ? soon : overdue, wanted)};
+      csv: filterLines(answer.csv, isSoon ? soon : overdue, wanted, isWantedChild)};
   };
 
   const fill = () => {
@@ -92,8 +117,7 @@ export function overdueList(overdue, soon, date, again) {
     const id = find.value.trim();
     const what = show.value.startsWith('what:') ? show.value.slice(5) : null;
     heading.textContent = isSoon ? 'Due in the next 10 working days' : 'Overdue';
-    chosen = all.filter(row => row.child.toLowerCase().includes(id.toLowerCase()) && (what === null || row.what === what)
-      && (team.value === '' || (team.value === 'none' ? row.team === null : row.team === team.value.slice(5))));
+    chosen = all.filter(childFilter(id, team.value)).filter(row => what === null || row.what === what);
     table.show(chosen, isSoon ? ', earliest due date first' : ', most overdue first');
     // Paper has no controls from which to see that children are left out.
     narrowed.textContent = chosen.length === all.length ? '' : `Filtered to ${count(chosen.length)} of ${count(all.length)}: ${
