@@ -3,6 +3,7 @@
 import {dayInWords} from './days.js';
 import {element} from './elements.js';
 import {copiedEntries} from './records/history.js';
+import {withAllNoteNames} from './records/note-names.js';
 import {withStepNames} from './records/progress.js';
 
 /** @typedef {import('./concern-types').Concern} Concern */
@@ -39,7 +40,7 @@ export async function entriesOf({record, keptRecord, note, result, schema}) {
   /** @param {import('./records/types').StoredEvent} event */
   const isInForm = ({id, type}) => id === note.id || (SHORT_FORM.includes(type) && !keptRecord?.events.some(event => event.id === id));
   return {events: events.filter(event => !isInForm(event) && !['facts', 'note-reviewed'].includes(event.type)),
-    schemas: withStepNames(schemas, result),
+    schemas: withAllNoteNames({record, events, schemas}, withStepNames(schemas, result)),
     suggested: withRejected(result.suggested ?? [], events.filter(event => result.form.notes.some(one => one.id === event.id)), schema)};
 }
 

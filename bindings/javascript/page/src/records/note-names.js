@@ -4,6 +4,7 @@ import {dayInWords} from '../days.js';
 import {doneLabel} from './progress.js';
 
 /** @typedef {import('./types').Schema} Schema */
+/** @typedef {Pick<import('./types').RecordView, 'events' | 'record'> & Parameters<typeof doneLabel>[0]} NamingView */
 
 const LINKED_TO_NOTE = ['note-reviewed', 'observed'];
 const REPORTS = ['note', 'note-reviewed', 'facts', 'observed'];
@@ -36,25 +37,28 @@ export function withNoteNames({events, record}, type, schema) {
 
 /**
  * Returns the schema of a decision, with words for each report that it can cover. Any other schema is returned as it is.
- * @param {import('./types').RecordView} view
+ * @param {NamingView} view
  * @param {Schema} schema
  * @returns {Schema}
  */
 function withReportNames(view, schema) {
   const {covers} = schema.properties;
-  if (!covers || covers.items?.oneOf)
+  if (!covers)
     return schema;
   const covered = new Set(view.record.events.flatMap(event => event.covers ?? []));
   const names = new Map(view.events.filter(({id, type}) => REPORTS.includes(type) || covered.has(id))
     .map(one => [one.id, one.type === 'note' ? nameOf(one) : `${dayInWords(one.at, 'short')}: ${doneLabel(view, one.type)}`]));
-  /** @type {import('./types').Choice[]} */
-  const oneOf = [...new Set([...names.keys(), ...covered])].map(id => ({enum: [id], title: names.get(id) ?? 'A report that was removed'}));
+  /** @param {string} id @returns {import('./types').Choice} */
+  const choiceOf = id => ({enum: [id], title: names.get(id) ?? 'A report that was removed'});
+  const offered = covers.items?.oneOf ?? [...names.keys()].map(choiceOf);
+  // The library stops offering a report once a decision covers it, but that decision must still name it.
+  const oneOf = [...offered, ...[...covered].filter(id => !offered.some(choice => choice.enum[0] === id)).map(choiceOf)];
   return {...schema, properties: {...schema.properties, covers: {...covers, items: {type: 'string', oneOf}}}};
 }
 
 /**
  * Returns all of a record's schemas, with words for the notes and reports that they can name.
- * @param {import('./types').RecordView} view
+ * @param {NamingView} view
  * @param {Record<string, Schema>} schemas
  */
 export const withAllNoteNames = (view, schemas) =>

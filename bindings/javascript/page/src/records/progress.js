@@ -25,7 +25,7 @@ export function statusLine(evaluation) {
 
 /**
  * Returns what an event is called once it is recorded.
- * @param {import('./types').RecordView} view
+ * @param {{stages?: import('./types').RecordView['stages'], schemas: Schemas}} view
  * @param {string} type
  */
 export const doneLabel = ({stages = [], schemas}, type) => stages.flatMap(stage => stage.events).find(event => event.type === type)?.done_label
