@@ -160,14 +160,13 @@ class QuarterTest(unittest.TestCase):
         self.assertEqual([error['column'] for error in sheets.errors(answer)], [8])
         self.assertFalse({400, 420, 390, 375, 450} & {cell for row in self.figures(answer) for cell in row.values()})
 
-    def test_a_quarter_gives_no_figures_if_nothing_says_its_year(self):
+    def test_one_year_of_quarters_needs_no_year(self):
         for table in ('Ref,Indicator,Q2,Q3\nF1,Referrals,375,450\n',
                       'Ref,Indicator,Quarter,Value\nF1,Referrals,Q3,450\n'):
             with self.subTest(table):
                 answer = sheets.year({'figures.csv': table}, on='2026-01-20')
-                self.assertEqual(len(sheets.errors(answer)), 1)
-                rows = answer['tables'].get('figures', {}).get('rows', ())
-                self.assertNotIn(450, [cell for row in rows for cell in row.values()])
+                self.assertEqual(sheets.errors(answer), [])
+                self.assertIn(450, [cell for row in self.figures(answer) for cell in row.values()])
 
     def test_a_program_may_number_the_repeated_headings(self):
         for repeats in 'Q1.1,Q2.1', 'Q1_2,Q2_2':
