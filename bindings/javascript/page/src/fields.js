@@ -174,6 +174,9 @@ function groupsField({id: name, ask, hint, foldedAs}, answers, changed) {
  */
 const usualAnswers = (answers, field) => element('div', {class: 'sg-buttons govuk-!-margin-top-3', role: 'group', 'aria-label': 'Usual answers'},
   ...answers.map(answer => button(answer, () => {
+    const hasOwnWords = field.value.trim() !== '' && !answers.includes(field.value);
+    if (hasOwnWords && !confirm(`Replace what you have typed with “${answer}”?`))
+      return;
     field.value = answer;
     for (const type of ['input', 'change'])
       field.dispatchEvent(new Event(type, {bubbles: true}));
