@@ -22,11 +22,15 @@ const LATE_CONFERENCE = recordOf('concern', 'C-1', [
 task('a school waits for a late conference, and is asked to chase it after a week', () => pages, async ({open, check}) => {
   const waiting = await openRecords(await open('', {now: new Date('2026-12-18T10:00Z')}), [LATE_CONFERENCE]);
   await check('conference-awaited');
-  assert.match(await waiting.innerText('main'), /Waiting for children.s social care[^]*conference[^]*15 Dec/);
-  assert.ok(await waiting.getByRole('button', {name: /conference held|^Record: .*conference/i}).first().isVisible());
+  const line = waiting.locator('.sg-step-list > .sg-steps > li', {hasText: /Waiting for children.s social care.*conference.*15 Dec/s});
+  await line.getByRole('button', {name: /^Record/}).click();
+  await press(waiting, 'Cancel');
+  await line.getByRole('button', {name: /^Book/}).waitFor();
 
   const page = await openRecords(await open('', {now: new Date('2026-12-24T10:00Z')}), [LATE_CONFERENCE]);
   assert.match(await page.innerText('#answer'), /Ask the social worker about the initial child protection conference.*15 Dec/);
+  assert.match(await page.innerText('.sg-checklist'), /Waiting for children’s social care.*conference.*Waiting Due Tue 15 Dec/s);
+  await check('conference-late');
   await press(page, 'Record: Asked the social worker');
   await press(page, 'Add to the record');
   await page.getByRole('button', {name: 'Save record'}).waitFor();

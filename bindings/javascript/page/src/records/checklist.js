@@ -28,12 +28,11 @@ const FOLDED = [['Advice', ['advice']], ['Later steps', ['later']], ['Steps that
 export const isOpen = item => item.state === 'due' || item.state === 'overdue';
 
 /**
- * Whether the item waits for another agency, and has a date that its keeper should watch.
+ * Whether the record's keeper is waiting for children's social care to do this.
  * @param {RecordView} view
  * @param {ChecklistItem} item
  */
-const isAwaited = (view, item) => item.state === 'later' && Boolean(item.due)
-  && view.evaluation.result.next_steps.some(step => step.checklist_ids.includes(item.id));
+export const isAwaited = (view, item) => view.evaluation.awaited?.includes(item.id) ?? false;
 
 /** @param {{urgency?: string}} item */
 export const isUrgent = item => URGENT.includes(item.urgency ?? '');
@@ -133,8 +132,8 @@ export function itemButtons(view, item, open) {
   return [...choices.length === 0 && canRecord(item) ? [itemButton('Record', item.name, () => open(item))] : choices, ...bookingButtons(view, item)];
 }
 
-/** @param {ChecklistItem} item */
-export const stateLine = item => element('span', {class: 'sg-checklist__state'}, stateTag(item), ' ', dateOf(item));
+/** @param {ChecklistItem} item @param {string} [words] replaces the name of its state */
+export const stateLine = (item, words) => element('span', {class: 'sg-checklist__state'}, stateTag(item, words), ' ', dateOf(item));
 
 /** @param {RecordView} view @param {ChecklistItem} item @param {RowOptions} options */
 function row(view, item, {open, timescaleOf}) {
@@ -146,7 +145,7 @@ function row(view, item, {open, timescaleOf}) {
       item.who && canRecord(item) ? element('span', {class: 'sg-small'}, `Who: ${item.who}`) : null,
       by && !item.due ? element('span', {class: 'sg-small'}, `When: ${by}`) : null,
       contact ? element('span', {class: 'sg-small'}, 'Contact: ', ...contactText(contact)) : null,
-      timescaleOf?.(item) ?? stateLine(item),
+      timescaleOf?.(item) ?? stateLine(item, isAwaited(view, item) ? 'Waiting' : undefined),
       item.ended_because ? element('span', {class: 'sg-small sg-typed'}, item.ended_because) : null,
       hasChoices ? element('span', {class: 'sg-checklist__links'}, ...buttons) : null),
     ...hasChoices ? [] : buttons);
@@ -172,7 +171,7 @@ export function checklistOf(view, {items = view.evaluation.checklist, open = ite
   const placeOf = (/** @type {ChecklistItem} */ {id}) => places.get(id) ?? places.size;
   const now = items.filter(isCurrent).sort((a, b) => URGENT.indexOf(b.urgency) - URGENT.indexOf(a.urgency)
     || placeOf(a) - placeOf(b));
-  const awaited = items.filter(item => !isCurrent(item) && isAwaited(view, item));
+  const awaited = items.filter(item => item.due && !isCurrent(item) && isAwaited(view, item));
   return element('section', {class: 'sg-checklist', 'aria-labelledby': 'checklist'},
     element('h2', {class: 'govuk-heading-m', id: 'checklist'}, title),
     ...now.length > 0 ? bySection(view, now, {open, timescaleOf}) : [paragraph('No step on this list is due now.')],
