@@ -83,7 +83,8 @@ task('the quorum, the budget and the minutes', () => pages, async ({open, check,
   await box(page, 'The health partner').check();
   await check('meeting-vote');
   await press(page, 'Add the vote');
-  assert.deepEqual(await statuses(page), ['Not quorate under a suggested rule', 'Not confirmed']);
+  assert.deepEqual(await statuses(page), ['Not quorate under a suggested rule', 'Not confirmed', 'Waiting to be confirmed']);
+  assert.match(await card(page, 2), /do not take effect yet[^]*budget/i);
   assert.match(await card(page, 1), /not quorate[^]*for the police, but they are not recorded as attending[^]*health partner declared a conflict/);
   await check('meeting-not-quorate');
 
@@ -141,7 +142,8 @@ test('departures, substitutes, other votes, sign-off and a wrong date', async ()
     await page.getByLabel('At what time?').fill(time);
     await press(page, 'Add the vote');
   }
-  assert.deepEqual((await statuses(page)).slice(1), ['Passed under a suggested rule', 'Not confirmed']);
+  assert.deepEqual((await statuses(page)).slice(1), ['Passed under a suggested rule', 'Not confirmed', 'Waiting to be confirmed']);
+  assert.match(await card(page, 3), /do not take effect yet\s+The training plan\s+Add the confirmation/);
   await press(page, `Record the sign-off. Vote 1: ${BUDGET}`);
   await press(page, 'Add to the record');
   assert.match(await card(page, 1), /By the lead safeguarding partners on Thu 24 Dec 2026/);
