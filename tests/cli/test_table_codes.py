@@ -218,8 +218,9 @@ class CodesTest(CouncilTest):
         self.add('involvements', 'A', 40, '', 'CW', 'North')
         self.give_breaks('B', 'C1', [(19, '')])
         self.add('cla_visits', 'B', 15, 'Y')
-        self.file('tables/ssd_cla_placement.csv', 'clap_person_id,clap_cla_placement_start_date,clap_cla_placement_type\n'
-                                                  f'B,{ago(19)},P1\nwell-run,{ago(400)},U6\n')
+        self.file('tables/ssd_cla_placement.csv',
+                  'clap_person_id,clap_cla_placement_start_date,clap_cla_placement_type\n'
+                  f'B,{ago(19)},P1\nwell-run,{ago(400)},U6\n')
         self.load()
         before = {row[:2] + row[3:] for row in self.read_list() if row[1]}
         self.assertIn('transfer-in-conference', self.list_steps('A'))
@@ -229,7 +230,8 @@ class CodesTest(CouncilTest):
         self.assertEqual(({row[:2] + row[3:] for row in self.read_list() if row[1]}, self.list_gone()), (before, set()))
         self.assertIn('transfer-in-conference', self.list_doubts('A'))
         self.assertEqual(self.load()['changed'], 0)
-        self.file('tables/safeguard-codes.csv', 'column,value,means\ncine_referral_outcome_json,Transfer CPC,assessment\n')
+        self.file('tables/safeguard-codes.csv',
+                  'column,value,means\ncine_referral_outcome_json,Transfer CPC,assessment\n')
         self.load()
         self.assertNotIn('transfer-in-conference', self.list_steps('A'))
 
