@@ -107,7 +107,7 @@ is_universal (const SafeguardConcernFile *file, const SafeguardWorry *worry)
          && !worry->details.is_unclear && !safeguard_worry_is (worry, SAFEGUARD_REPORT_UNCHECKED);
 }
 
-/* See "No danger and no sign of harm" in doc/reference/case-details.md. */
+/* `no-danger-or-harm` in england-casework.yaml lists the tasks that these answers end. */
 static gboolean
 can_be_ended_by (const SafeguardCaseTask *task, const SafeguardCaseEntry *answer)
 {
