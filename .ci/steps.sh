@@ -20,7 +20,7 @@ start() {
 step() {
   local began=$SECONDS outcome=
   ${at:+tests/clock/run-at "$at"} ./run "$@" </dev/null || outcome=', FAILED'
-  echo "./run $1: $((SECONDS - began)) seconds$outcome" >>"$times"
+  echo "./run $*: $((SECONDS - began)) seconds$outcome" >>"$times"
 }
 
 # Prints the times, and then the tally as the last line. Fails if any test or step failed.

@@ -21,10 +21,8 @@ for line in sys.stdin:
 verb_tsan() {
   install_packages running testing
   configure build-tsan -Db_sanitize=thread -Db_lundef=false -Dintrospection=false "$(strict)"
-  ninja -C build-tsan
-  known_tests build-tsan "$@"
   sanitizer_options
-  suite build-tsan "${c_only[@]}" "$@"
+  build_and_test build-tsan "$@" "${c_only[@]}"
   tally build-tsan/meson-logs/testlog.json
 }
 
@@ -33,13 +31,11 @@ verb_valgrind() {
   install_packages running testing looking-closer
   # Hardening sets every variable to zero, which would hide those that the code forgets to set.
   configure build-valgrind -Dhardening=disabled -Doptimization=g -Dintrospection=false
-  ninja -C build-valgrind
-  known_tests build-valgrind "$@"
   glib_suppressions=$(pkg-config --variable=prefix glib-2.0)/share/glib-2.0/valgrind/glib.supp
   # Programs that run programs would be looked at themselves.
-  G_SLICE=always-malloc suite build-valgrind "${c_only[@]}" --no-suite cli \
+  G_SLICE=always-malloc build_and_test build-valgrind "$@" "${c_only[@]}" --no-suite cli \
     --timeout-multiplier 20 --setup own_wrapper \
-    --wrap "'$PWD/tests/clock/run-at' fixed valgrind --quiet --error-exitcode=1 --leak-check=full --errors-for-leak-kinds=definite --suppressions=$glib_suppressions" "$@"
+    --wrap "'$PWD/tests/clock/run-at' fixed valgrind --quiet --error-exitcode=1 --leak-check=full --errors-for-leak-kinds=definite --suppressions=$glib_suppressions"
   tally build-valgrind/meson-logs/testlog.json
 }
 

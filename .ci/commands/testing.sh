@@ -18,17 +18,27 @@ sanitizer_options() {
   export TSAN_OPTIONS="suppressions=\"$PWD/tests/tsan.supp\":halt_on_error=1:report_mutex_bugs=0"
 }
 
-# known_tests FOLDER NAMES...: a name that no test has is told, not run to an empty log.
-known_tests() {
-  local folder=$1 name
+# build_and_test FOLDER [NAME...] [MESON-OPTION...]: a name is a group in tests/groups.toml, or a test. With names, only
+# what their tests need is built.
+build_and_test() {
+  local folder=$1 names=() lines tests=() targets=()
   shift
-  for name in "$@"; do
-    case $name in
-      -*) return 0 ;; # options of Meson, which says itself what it makes of them
-    esac
-    meson test -C "$folder" --no-rebuild --setup everything --list "$name" 2>/dev/null | grep -q ' / ' ||
-      die "no such test: $name. To list the tests, run: meson test -C $folder --setup everything --list"
+  while [ $# -gt 0 ] && [[ $1 != -* ]]; do
+    names+=("$1")
+    shift
   done
+  if [ ${#names[@]} = 0 ]; then
+    ninja -C "$folder"
+  else
+    # The lists of tests and targets are out of date if a meson.build has changed.
+    ninja -C "$folder" build.ninja >&2
+    lines=$(python3 .ci/choose_tests.py tests "$folder" "${names[@]}")
+    mapfile -t tests <<<"$lines"
+    lines=$(python3 .ci/choose_tests.py targets "$folder" "${names[@]}")
+    mapfile -t targets <<<"$lines"
+    [ -z "$lines" ] || ninja -C "$folder" "${targets[@]}"
+  fi
+  suite "$folder" "$@" "${tests[@]}"
 }
 
 # suite FOLDER ARGUMENTS...: a failing test is told by the tally, so the run goes on.

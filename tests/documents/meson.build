@@ -12,7 +12,7 @@ if get_option('cli')
         'SAFEGUARD': safeguard_cli.full_path(),
         'SAFEGUARD_SOURCE_ROOT': meson.project_source_root(),
       },
-      suite: ['cli', 'documents', subjects_of.get('documents-' + name, []), name == 'libreoffice' ? ['extended', 'sweeps'] : []],
+      suite: ['cli', 'documents', name == 'libreoffice' ? ['extended', 'sweeps'] : []],
       timeout: 120)
   endforeach
 endif

@@ -20,7 +20,7 @@ test('packs-procedures', python,
 )
 test('packs-governance', python,
   args: [files('test_governance.py'), meson.project_source_root()],
-  suite: ['packs', subjects_of['packs-governance']],
+  suite: 'packs',
   timeout: 120,
 )
 test('packs-finds', python,

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-foreach name : ['thresholds', 'governance', 'reviews', 'escalation', 'funding', 'dates']
+foreach name : subjects + ['dates']
   test('rules-' + name, python, args: [files('snapshot.py'), '--check', name], depends: libsafeguard, env: language_env,
-    suite: ['languages', 'rules', name == 'dates' ? subject_tests.keys() : name], timeout: 120)
+    suite: ['languages', 'rules', name == 'dates' ? subjects : name], timeout: 120)
 endforeach
 foreach name, subject : {'cases': ['thresholds', 'extended'], 'histories': 'thresholds', 'incidents': 'reviews', 'lists': 'extended'}
   test('rules-defaults-' + name, python, args: [files('snapshot.py'), '--check', 'defaults-' + name], depends: libsafeguard,

@@ -15,7 +15,8 @@ ROOT = pathlib.Path(os.environ['SAFEGUARD_SOURCE_ROOT'])
 RUN = '''#!/bin/sh
 echo "$*" >>calls.txt
 date +%Y >>years.txt
-[ "$1" != "$BREAKS" ] || exit 1
+[ "$*" = 'test remaining' ] && step=$* || step=$1
+[ "$step" != "$BREAKS" ] || exit 1
 case $1 in
   test | test-all) folder=build/meson-logs ;;
   sanitizers) folder=build-sanitizers/meson-logs ;;
@@ -27,13 +28,13 @@ case $1 in
   test-dotnet) folder=build-dotnet ;;
   *) exit 0 ;;
 esac
-[ "$1" = "$FAILS" ] && result=FAIL || result=OK
+[ "$step" = "$FAILS" ] && result=FAIL || result=OK
 mkdir -p $folder
 echo "{\\"name\\": \\"$1\\", \\"result\\": \\"$result\\"}" >$folder/testlog.json
-echo "output of $1"
+echo "output of $step"
 [ $result = OK ]
 '''
-STEPS = {'.ci/run': ['test', 'test-all'],
+STEPS = {'.ci/run': ['test', 'test remaining', 'test-all', 'sanitizers'],
          '.ci/release-check': ['test-web', 'test', 'packages', 'sanitizers', 'test-debian', 'test-meson',
                                'test-newest', 'test-dotnet']}
 
@@ -87,7 +88,7 @@ class CiTest(unittest.TestCase):
 
     def test_the_short_suite_runs_before_anything_else_is_installed(self):
         self.call('.ci/run')
-        self.assertEqual(self.calls()[:2], ['install-packages running languages testing', 'test'])
+        self.assertEqual(self.calls()[:3], ['install-packages running languages testing', 'test', 'test remaining'])
 
     def test_only_the_short_suite_runs_years_ahead(self):
         self.call('.ci/run')
@@ -116,7 +117,8 @@ class CiTest(unittest.TestCase):
             self.call(script)
             installed = next(call for call in reversed(self.calls()) if call.startswith('install-packages')).split()
             for step in steps:
-                self.assertEqual(parts('verb_' + step.replace('-', '_')) - set(installed), set(), f'{script}: {step}')
+                self.assertEqual(parts('verb_' + step.split()[0].replace('-', '_')) - set(installed), set(),
+                                 f'{script}: {step}')
 
 
 if __name__ == '__main__':

@@ -30,6 +30,9 @@ if get_option('tests')
   add_test_setup('usual', exclude_suites: 'extended', is_default: true)
   add_test_setup('everything')
   test('always', find_program('sh'), args: ['-c', 'test -n "$SAFEGUARD_REQUIRE_TOOLS"'], suite: 'tiny')
+  if import('fs').exists('more')
+    test('later', find_program('true'), depends: custom_target(output: 'later', command: ['touch', '@OUTPUT@']))
+  endif
   if run_command('dpkg-query', '-W', '-f=', 'chromium', check: false).returncode() == 0
     test('page', find_program('true'), suite: 'extended')
   endif
@@ -46,6 +49,7 @@ endif
     'src/pack/scenario_keys.py': 'raise SystemExit(1)\n',
     'src/packs/safeguard-scenarios.schema.json': '{}\n',
     'tests/web/test_web.py': '',
+    'tests/groups.toml': 'quick = ["suite:tiny"]\nusual = ["*"]\n',
 }
 SCRIPTS = {
     'bindings/http/server.sh': 'echo "serving $*"',
@@ -97,7 +101,7 @@ class RunTest(unittest.TestCase):
         write(self.clone, PROJECT)
         write(self.clone, SCRIPTS, script=True)
         write(top / 'bin', STAND_INS, script=True)
-        for name in ('run', '.ci/tally.py', '.ci/requirements.txt'):
+        for name in ('run', '.ci/tally.py', '.ci/choose_tests.py', '.ci/requirements.txt'):
             shutil.copy(ROOT / name, self.clone / name)
         shutil.copytree(ROOT / '.ci/commands', self.clone / '.ci/commands')
         # Without the alternatives after the names, the programs on this machine make no difference.
@@ -193,6 +197,15 @@ class RunTest(unittest.TestCase):
         self.call('./run install-packages comparisons')
         self.call('./run build')
         self.assertNotEqual(self.built('build.ninja').stat().st_mtime_ns, set_up)
+
+    def test_only_the_chosen_tests_are_built_and_run(self):
+        write(self.clone, {'more': ''})
+        self.assertIn('1 passed, 0 failed', self.call('./run test'))
+        self.assertFalse(self.built('later').exists())
+        self.assertIn('2 passed, 0 failed', self.call('./run test usual'))
+        self.assertTrue(self.built('later').exists())
+        self.assertFalse(self.built(RESULTS['build']).exists())
+        self.assertIn('no such test: nothing', self.call('./run test always nothing', status=1))
 
     def test_a_slow_test_can_be_named(self):
         self.call('./run install-packages page')

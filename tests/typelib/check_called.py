@@ -39,7 +39,7 @@ def called(folder, tests, ending):
         record = folder / f'{test}.{ending}'
         if not record.exists():
             sys.exit(f'{test} left no record of its calls: run the whole suite '
-                     '(./run test), or see why it failed')
+                     '(./run test usual), or see why it failed')
         names.update(record.read_text().split())
     return names
 
