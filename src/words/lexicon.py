@@ -34,7 +34,6 @@ A class or a frame whose line starts with "+ " is used in reading but not in tra
 from __future__ import annotations
 
 import array
-import bisect
 import itertools
 import pathlib
 import re
@@ -332,22 +331,33 @@ def string(kind: str, name: str, data: bytes) -> Iterator[str]:
     yield ';'
 
 
-def opening_of(text: str) -> int:
-    """A number for the first two letters, which rises in sorted order. safeguard-words-text.c has the same."""
-    first, second = (min(max(byte - ord('a') + 1, 0), N_RANKS - 1) for byte in (text.encode() + b'\0\0')[:2])
-    return first * N_RANKS + (second if 0 < first < N_RANKS - 1 else 0)
+def rank_of(word: str) -> int:
+    """A number for the first letter. safeguard-words-text.c has the same."""
+    return min(max(word.encode()[0] - ord('a') + 1, 0), N_RANKS - 1)
 
 
-def texts(name: str, listed: list[str], is_sorted: bool = True) -> Iterator[str]:
+def hash_table(listed: list[str]) -> list[int]:
+    """Each slot has the place of a text, plus 1, or is 0. safeguard_texts_find() has the same hash, FNV-1a."""
+    slots = [0] * (len(listed) * 3 // 2 + 1)
+    for place, text in enumerate(listed):
+        hashed = 2166136261
+        for byte in text.encode():
+            hashed = (hashed ^ byte) * 16777619 % 2 ** 32
+        slot = hashed % len(slots)
+        while slots[slot]:
+            slot = (slot + 1) % len(slots)
+        slots[slot] = place + 1
+    return slots
+
+
+def texts(name: str, listed: list[str], is_searched: bool = True) -> Iterator[str]:
     """One long text, in which each ends with a zero, and where each begins."""
     places = itertools.accumulate((len(text.encode()) + 1 for text in listed), initial=0)
     yield from string('char', f'{name}_text', '\0'.join(listed).encode())
     yield from numbers('guint32', f'{name}_at', list(places)[:-1])
-    index = f'{name}_by_opening' if is_sorted else 'NULL'
-    if is_sorted:
-        openings = list(map(opening_of, listed))
-        yield from numbers('guint16', index, (bisect.bisect_left(openings, one) for one in range(N_RANKS ** 2 + 1)))
-    yield f'#define {name.upper()} {{{name}_text, {name}_at, {len(listed)}, {index}}}'
+    slots = hash_table(listed) if is_searched else []
+    yield from numbers('guint16', f'{name}_slots', slots)
+    yield f'#define {name.upper()} {{{name}_text, {name}_at, {len(listed)}, {name}_slots, {len(slots)}}}'
 
 
 def groups(name: str, listed: list[list[int]]) -> Iterator[str]:
@@ -370,10 +380,13 @@ def tables(lists: Lists) -> Iterator[str]:
         for label in sorted(set(lists.elements[lists.parts[first][0]][0])):
             led[label].append(place)
     yield from texts('words', words)
-    lengths = [len(word.encode()) for word in words]
-    yield from groups('by_length', [[place for place, length in enumerate(lengths) if length == wanted]
-                                    for wanted in range(MAX_LETTERS + 2)])
-    yield from numbers('guint32', 'letter_sets', (sum({1 << byte % 32 for byte in word.encode()}) for word in words))
+    shapes: list[list[int]] = [[] for _ in range((MAX_LETTERS + 2) * N_RANKS)]
+    for place, word in enumerate(words):
+        if len(word.encode()) <= MAX_LETTERS + 1:
+            shapes[len(word.encode()) * N_RANKS + rank_of(word)].append(place)
+    yield from groups('by_shape', shapes)
+    yield from numbers('guint32', 'letter_sets',
+                       (sum({1 << byte % 32 for byte in words[place].encode()}) for place in itertools.chain(*shapes)))
     yield from groups('members', begun)
     yield from groups('labels', [labels for labels, _ in lists.elements])
     yield from groups('frames', led)
@@ -411,10 +424,10 @@ def tables(lists: Lists) -> Iterator[str]:
 
     spelling = sorted(lists.spelling.items(), key=lambda pair: pair[0].encode())
     yield from texts('typed', [typed for typed, _ in spelling])
-    yield from texts('meant', [meant for _, meant in spelling], is_sorted=False)
+    yield from texts('meant', [meant for _, meant in spelling], is_searched=False)
     either = sorted(lists.codes.either.items(), key=lambda pair: pair[0].encode())
     yield from texts('either', [short for short, _ in either])
-    yield from texts('or_else', [other for _, other in either], is_sorted=False)
+    yield from texts('or_else', [other for _, other in either], is_searched=False)
     people = sorted(lists.people)
     yield from texts('people', people)
     yield from numbers('guint8', 'person_words', (PERSON_WORDS.index(lists.people[word]) for word in people))
@@ -422,7 +435,7 @@ def tables(lists: Lists) -> Iterator[str]:
 
     yield 'const SafeguardLexicon safeguard_lexicon = {'
     for name in ('words', 'typed', 'meant', 'kept', 'either', 'or_else', 'stems', 'members', 'labels', 'frames',
-                 'phrases', 'phrase_stems', 'people', 'by_length', 'pairs'):
+                 'phrases', 'phrase_stems', 'people', 'by_shape', 'pairs'):
         yield f'  .{name} = {name.upper()},'
     for name in ('element_flags', 'part_from', 'frame_meaning', 'frame_flags', 'frame_from', 'phrase_meaning',
                  'phrase_flags', 'phrase_numbers', 'points', 'first_sign', 'letter_sets',

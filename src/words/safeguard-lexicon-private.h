@@ -10,8 +10,8 @@ typedef struct
   const char *text; /* each ends with a zero */
   const guint32 *at;
   guint n;
-  /* If they are sorted, the first for each opening. lexicon.py numbers those in opening_of(). */
-  const guint16 *by_opening;
+  const guint16 *slots; /* from hash_table() in lexicon.py, if they can be searched */
+  guint n_slots;
 } SafeguardTexts;
 
 /* Groups of numbers. Group N runs from from[N] to from[N + 1]. */
@@ -138,8 +138,8 @@ typedef struct
   SafeguardTexts either, or_else; /* short words, sorted, and what else each may mean */
   SafeguardTexts people;          /* sorted */
   const guint8 *person_words;     /* the SafeguardPersonWord of each */
-  SafeguardGroups by_length;      /* the words, sorted */
-  const guint32 *letter_sets;     /* for each word, a bit for each of its bytes, modulo 32 */
+  SafeguardGroups by_shape;       /* the words, by their length and then their first letter */
+  const guint32 *letter_sets;     /* in that order, a bit for each byte of a word, modulo 32 */
   /* For each word, repeated: how many words follow, those words, and the phrase's label. */
   SafeguardGroups members;
   SafeguardGroups labels;  /* of an element of a frame */

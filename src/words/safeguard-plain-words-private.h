@@ -15,7 +15,7 @@
 static inline char *
 normalise (const char *text)
 {
-  GString *plain = g_string_new (" ");
+  GString *plain = g_string_append_c (g_string_sized_new (strlen (text) + 16), ' ');
 
   for (const char *c = text; *c != '\0'; c++)
     {
@@ -23,9 +23,9 @@ normalise (const char *text)
 
       if (g_ascii_isalnum (*c))
         g_string_append_c (plain, g_ascii_tolower (*c));
-      else if (g_str_has_prefix (c, "’"))
+      else if ((guint8)*c >= 0x80 && g_str_has_prefix (c, "’"))
         c += strlen ("’") - 1;
-      else if (g_str_has_prefix (c, "£"))
+      else if ((guint8)*c >= 0x80 && g_str_has_prefix (c, "£"))
         g_string_append (plain, in_word ? " pounds " : "pounds ");
       else if (*c == '&')
         g_string_append (plain, in_word ? " and " : "and ");

@@ -334,8 +334,8 @@ static void
 find_frames (const SafeguardWords *words, GArray *out)
 {
   g_autofree guint8 *labels = list_labels (words);
-  g_autofree guint16 *place = g_new0 (guint16, words->lexicon->n_frames); /* in @out, from 1 */
-  g_autofree guint8 *mentions = g_new0 (guint8, words->lexicon->n_frames);
+  guint16 *place = g_newa0 (guint16, words->lexicon->n_frames); /* in @out, from 1 */
+  guint8 *mentions = g_newa0 (guint8, words->lexicon->n_frames);
 
   for (guint at = 0; at < words->words->len; at++)
     SAFEGUARD_LABEL_FOREACH (one, words, safeguard_words_get (words, at))
@@ -412,15 +412,6 @@ has_its_number (const SafeguardWords *words, guint phrase, const SafeguardRuns *
 static void
 try_phrase (const SafeguardWords *words, SafeguardSpan span, guint phrase, GArray *out)
 {
-  SafeguardFound found
-      = {.meaning = &safeguard_meanings[words->lexicon->phrase_meaning[phrase]],
-         .asks = (words->lexicon->phrase_flags[phrase] & SAFEGUARD_FRAME_ASKS) != 0,
-         .denies = (words->lexicon->phrase_flags[phrase] & SAFEGUARD_FRAME_DENIES) != 0,
-         .is_alone = TRUE};
-  gboolean is_item = span.to - span.from < words->words->len;
-
-  if (is_item && (found.asks || !may_be_an_item (words, found.meaning)))
-    return;
   GROUP_FOREACH (stem, &words->lexicon->phrase_stems, phrase)
     {
       gboolean there = FALSE;
@@ -430,6 +421,16 @@ try_phrase (const SafeguardWords *words, SafeguardSpan span, guint phrase, GArra
       if (!there)
         return;
     }
+
+  SafeguardFound found
+      = {.meaning = &safeguard_meanings[words->lexicon->phrase_meaning[phrase]],
+         .asks = (words->lexicon->phrase_flags[phrase] & SAFEGUARD_FRAME_ASKS) != 0,
+         .denies = (words->lexicon->phrase_flags[phrase] & SAFEGUARD_FRAME_DENIES) != 0,
+         .is_alone = TRUE};
+  gboolean is_item = span.to - span.from < words->words->len;
+
+  if (is_item && (found.asks || !may_be_an_item (words, found.meaning)))
+    return;
   for (guint i = span.from; i < span.to; i++)
     if (is_in_group (&words->lexicon->phrase_stems, phrase, safeguard_words_get (words, i)->stem))
       found.runs.run[found.runs.n++] = (SafeguardSpan){i, i + 1};

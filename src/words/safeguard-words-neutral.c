@@ -4,12 +4,14 @@
 
 #include <string.h>
 
+#include "safeguard-ids-private.h"
 #include "safeguard-lexicon-private.h"
 #include "safeguard-pattern-private.h"
 
 #define LEX (&safeguard_lexicon)
 #define KIND(name) (1u << SAFEGUARD_PERSON_##name)
 #define MAX_LETTERS 24
+#define USUAL_N_WORDS 14
 /* A shorter word with a capital letter is more likely to be a name than a typo. */
 #define MIN_TYPO_LETTERS 8
 #define MIN_AGE 1
@@ -29,8 +31,8 @@ static guint
 find_kind (const char *lower)
 {
   int place = safeguard_texts_find (&LEX->people, lower);
-  char *unit;
-  guint64 number = g_ascii_strtoull (lower, &unit, 10);
+  char *unit = NULL;
+  guint64 number = g_ascii_isdigit (*lower) ? g_ascii_strtoull (lower, &unit, 10) : 0;
 
   if (number >= MIN_AGE && number <= MAX_AGE && (*unit == '\0' || *unit == 'y'))
     return KIND (AGE);
@@ -61,7 +63,8 @@ read_word (char *from)
 
   for (; is_letter (word.to) || is_inner_apostrophe (word.to); word.to = g_utf8_next_char (word.to))
     {
-      word.has_capital = word.has_capital || g_unichar_islower (g_utf8_get_char (word.to));
+      word.has_capital = word.has_capital || g_ascii_islower (*word.to)
+                         || g_unichar_islower (g_utf8_get_char (word.to));
       if (!is_letter (word.to))
         {
           word.is_possessive = *g_utf8_next_char (word.to) == 's';
@@ -85,7 +88,8 @@ read_sentence (char *at, GArray *words)
   gboolean is_joined = FALSE;
 
   g_array_set_size (words, 1);
-  while (strchr (".;!?\n", *at) == NULL || (*at == '.' && g_ascii_isdigit (at[1])))
+  while (g_ascii_isalnum (*at) || strchr (".;!?\n", *at) == NULL
+         || (*at == '.' && g_ascii_isdigit (at[1])))
     if (is_letter (at))
       {
         Word word = read_word (at);
@@ -114,7 +118,7 @@ is_subject (const Word *word)
                                       "came", "went", "will", "lives", "aged", NULL};
 
   return word->is_possessive || word[1].kind == KIND (AGE)
-         || (word[1].is_joined && g_strv_contains (verbs, word[1].lower));
+         || (word[1].is_joined && safeguard_ids_contain (verbs, word[1].lower));
 }
 
 static gboolean
@@ -177,6 +181,8 @@ only_describes (const Word *first, gboolean keeps_age)
 
   for (const Word *word = first; word->from != NULL; word++)
     {
+      if (word->kind == KIND (NONE))
+        return FALSE;
       kinds |= word->kind;
       has_baby |= g_str_equal (word->lower, "baby");
       has_verb |= word->kind == KIND (AGE_WORD) || g_str_equal (word->lower, "are");
@@ -190,8 +196,7 @@ only_describes (const Word *first, gboolean keeps_age)
       if (g_str_equal (word->lower, "home") && (kinds & (KIND (SEX))) != 0)
         return FALSE;
     }
-  if ((kinds & KIND (NONE)) != 0 || has_baby
-      || ((kinds & KIND (AGE)) != 0 && (keeps_age || (kinds & KIND (PERSON)) != 0)))
+  if (has_baby || ((kinds & KIND (AGE)) != 0 && (keeps_age || (kinds & KIND (PERSON)) != 0)))
     return FALSE;
 
   return (kinds & (KIND (IDENTITY) | KIND (IDENTITY_OR_WORD) | KIND (COUNTRY) | KIND (TRAIT))) != 0
@@ -245,7 +250,7 @@ static SafeguardPattern advice = {"(?<blank>"
 char *
 safeguard_words_make_neutral (const char *text, gboolean keeps_age)
 {
-  g_autoptr (GArray) words = g_array_new (FALSE, TRUE, sizeof (Word));
+  g_autoptr (GArray) words = g_array_sized_new (FALSE, TRUE, sizeof (Word), USUAL_N_WORDS);
   g_autofree char *neutral = g_strdup (text);
 
   if (!g_utf8_validate (text, -1, NULL))

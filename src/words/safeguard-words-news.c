@@ -33,11 +33,6 @@
 #define MAX_PART_WORDS 32
 #define PARTS_PER_PASSAGE 3
 
-typedef struct
-{
-  int harm, danger;
-} Scores;
-
 /* Of SafeguardSpan. (transfer full) */
 static GArray *
 list_parts (const SafeguardWords *words)
@@ -56,10 +51,10 @@ list_parts (const SafeguardWords *words)
 }
 
 /* The highest scores of any @n parts in a row. */
-static Scores
+static SafeguardNewsScores
 score_worst (const SafeguardWords *words, const GArray *parts, guint n)
 {
-  Scores worst = {G_MININT, G_MININT};
+  SafeguardNewsScores worst = {G_MININT, G_MININT};
 
   for (guint i = 0; i + n <= parts->len; i++)
     {
@@ -76,18 +71,22 @@ score_worst (const SafeguardWords *words, const GArray *parts, guint n)
 
 /* The worst sentence and the worst passage count equally. So the next sentence can show that harm
  * is old, but no amount of routine text further away can hide it. */
-static Scores
-score_note (const SafeguardWords *words)
+SafeguardNewsScores
+safeguard_words_score_news (const SafeguardWords *words)
 {
+  if (words->words->len == 0)
+    return (SafeguardNewsScores){};
+
   g_autoptr (GArray) parts = list_parts (words);
-  Scores sentence = score_worst (words, parts, 1);
+  SafeguardNewsScores sentence = score_worst (words, parts, 1);
 
   if (parts->len == 1)
     return sentence;
 
-  Scores passage = score_worst (words, parts, MIN (parts->len, PARTS_PER_PASSAGE));
+  SafeguardNewsScores passage = score_worst (words, parts, MIN (parts->len, PARTS_PER_PASSAGE));
 
-  return (Scores){(sentence.harm + passage.harm) / 2, (sentence.danger + passage.danger) / 2};
+  return (SafeguardNewsScores){(sentence.harm + passage.harm) / 2,
+                               (sentence.danger + passage.danger) / 2};
 }
 
 /* A death starts duties of its own, however calm the note is. */
@@ -153,16 +152,10 @@ static_assert (POSSIBLE_LIMIT <= STATED_LIMIT && POSSIBLE_LIMIT <= CERTAIN_LIMIT
 static_assert (CONCERN_LIMIT <= FIELD_LIMIT && ONE_CHILD_LIMIT <= FIELD_LIMIT);
 
 SafeguardNoteNews
-safeguard_words_bound_field_news (const SafeguardWords *words)
+safeguard_words_bound_field_news (const SafeguardWords *words, SafeguardNewsScores scores)
 {
   if (words->words->len == 0)
     return SAFEGUARD_NEWS_ROUTINE;
-  /* The triage may put this in doubt, which changes the points. */
-  if (safeguard_found_states_fostering (words->found))
-    return SAFEGUARD_NEWS_EMERGENCY;
-
-  Scores scores = score_note (words);
-
   if (scores.danger > get_possible_limit (words)
       || scores.harm > get_field_limit (words, SAFEGUARD_LEADS_TO_DANGER))
     return SAFEGUARD_NEWS_EMERGENCY;
@@ -173,6 +166,7 @@ safeguard_words_bound_field_news (const SafeguardWords *words)
 
 SafeguardNoteNews
 safeguard_words_find_news (const SafeguardWords *words,
+                           SafeguardNewsScores scores,
                            const SafeguardTriage *triage,
                            const SafeguardNoteTraits *traits,
                            gboolean is_field)
@@ -180,7 +174,6 @@ safeguard_words_find_news (const SafeguardWords *words,
   if (words->words->len == 0)
     return SAFEGUARD_NEWS_ROUTINE;
 
-  Scores scores = score_note (words);
   gboolean is_new = is_field ? scores.harm > get_field_limit (words, triage->level)
                              : may_be_new (words, triage, scores.harm);
   int danger_limit = is_new && !is_field ? EMERGENCY_LIMIT : DANGER_ALONE_LIMIT;

@@ -148,9 +148,10 @@ safeguard_triage_limit_routine (SafeguardTriage *self, SafeguardWords *words, co
       self->level = stated;
       return NULL;
     }
+  /* The search for other words is slow, so it runs only if there is an absence. */
   if (is_fostered ? has (text, &beyond_living)
                   : (self->level == SAFEGUARD_LEADS_TO_NONE && !has (text, &unauthorised))
-                        || has (text, &beyond_absence)
+                        || !has (text, &absence) || has (text, &beyond_absence)
                         || (absent = safeguard_pattern_find (&absence, text)) == NULL)
     return NULL;
   self->may_be_harm

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "safeguard-ids-private.h"
 #include "safeguard-words-neutral-private.h"
 
 /* Shorter words are not corrected, because "now" and "not" differ by one letter. */
@@ -24,20 +25,18 @@ rank (char byte)
 int
 safeguard_texts_find (const SafeguardTexts *texts, const char *text)
 {
-  int opening = rank (text[0]) * N_RANKS + (g_ascii_islower (text[0]) ? rank (text[1]) : 0);
-  guint from = texts->by_opening[opening], to = texts->by_opening[opening + 1];
+  guint32 hash = 2166136261u;
 
-  while (from < to)
+  for (const char *at = text; *at != '\0'; at++)
+    hash = (hash ^ (guint8)*at) * 16777619u;
+  for (guint slot = hash % texts->n_slots; texts->slots[slot] != 0;
+       slot = slot + 1 < texts->n_slots ? slot + 1 : 0)
     {
-      guint middle = (from + to) / 2;
-      int order = strcmp (text, SAFEGUARD_TEXT_AT (*texts, middle));
+      int place = texts->slots[slot] - 1;
+      const char *there = SAFEGUARD_TEXT_AT (*texts, place);
 
-      if (order == 0)
-        return (int)middle;
-      if (order < 0)
-        to = middle;
-      else
-        from = middle + 1;
+      if (*there == *text && strcmp (there, text) == 0)
+        return place;
     }
 
   return -1;
@@ -95,7 +94,7 @@ make_plain (const char *text, GArray *places)
 
   for (const char *at = text; is_text && *at != '\0'; at = g_utf8_next_char (at))
     {
-      gunichar letter = g_utf8_get_char (at);
+      gunichar letter = (guint8)*at < 0x80 ? (gunichar)*at : g_utf8_get_char (at);
       gsize place = (gsize)(at - text);
 
       if (is_apostrophe (letter))
@@ -118,7 +117,10 @@ make_plain (const char *text, GArray *places)
 static gboolean
 all_digits (const char *word)
 {
-  return word[strspn (word, "0123456789")] == '\0';
+  while (g_ascii_isdigit (*word))
+    word++;
+
+  return *word == '\0';
 }
 
 /* Whether one letter too many, too few, wrong or in the wrong place is all that differs. */
@@ -139,25 +141,6 @@ is_typo_of (const char *typed, gsize length, const char *word, gsize its_length)
 
   return left <= 1 || strncmp (typed + begin + 1, word + begin, left - 1) == 0
          || strncmp (typed + begin, word + begin + 1, left - 1) == 0;
-}
-
-/* The place in `by_length` of the first word of this @length that starts with @letter or later. */
-static guint
-find_first_with (const SafeguardLexicon *lexicon, gsize length, guint letter)
-{
-  guint from = lexicon->by_length.from[length], to = lexicon->by_length.from[length + 1];
-
-  while (from < to)
-    {
-      guint middle = (from + to) / 2;
-
-      if ((guint8)SAFEGUARD_TEXT_AT (lexicon->words, lexicon->by_length.items[middle])[0] < letter)
-        from = middle + 1;
-      else
-        to = middle;
-    }
-
-  return from;
 }
 
 /* One typo can add one letter to a word's set, and remove one. */
@@ -196,17 +179,22 @@ safeguard_words_mend (const SafeguardLexicon *lexicon, const char *typed)
   for (gsize i = 0; i < length; i++)
     letters |= 1u << (guint8)typed[i] % 32;
   for (gsize its_length = MAX (length - 1, LEAST_MENDED); its_length <= length + 1; its_length++)
-    for (guint i = find_first_with (lexicon, its_length, (guint8)typed[0]),
-               end = find_first_with (lexicon, its_length, (guint8)typed[0] + 1u);
-         i < end; i++)
-      {
-        int word = lexicon->by_length.items[i];
+    {
+      const guint32 *from = &lexicon->by_shape.from[its_length * N_RANKS + (guint)rank (typed[0])];
 
-        if (has_similar_letters (letters, lexicon->letter_sets[word])
-            && is_typo_of (typed, length, SAFEGUARD_TEXT_AT (lexicon->words, word), its_length)
-            && is_likelier (lexicon, word, meant))
-          meant = word;
-      }
+      for (guint i = from[0]; i < from[1]; i++)
+        {
+          if (!has_similar_letters (letters, lexicon->letter_sets[i]))
+            continue;
+
+          int word = lexicon->by_shape.items[i];
+          const char *text = SAFEGUARD_TEXT_AT (lexicon->words, word);
+
+          if (text[0] == typed[0] && is_typo_of (typed, length, text, its_length)
+              && is_likelier (lexicon, word, meant))
+            meant = word;
+        }
+    }
 
   return meant;
 }
@@ -218,9 +206,11 @@ safeguard_words_find_stem (const SafeguardLexicon *lexicon, const char *word)
 {
   static const struct
   {
-    const char *ending, *instead;
-  } endings[]
-      = {{"ies", "y"}, {"ied", "y"}, {"ing", ""}, {"ed", ""}, {"es", ""}, {"s", ""}, {"ly", ""}};
+    const char *ending;
+    gsize length;
+    const char *instead;
+  } endings[] = {{"ies", 3, "y"}, {"ied", 3, "y"}, {"ing", 3, ""}, {"ed", 2, ""},
+                 {"es", 2, ""},   {"s", 1, ""},    {"ly", 2, ""}};
   char stem[MAX_LETTERS + 1];
   gsize length = strlen (word);
 
@@ -238,11 +228,11 @@ safeguard_words_find_stem (const SafeguardLexicon *lexicon, const char *word)
                                                                   : "number-large");
     }
   for (guint i = 0; i < G_N_ELEMENTS (endings); i++)
-    if (length >= strlen (endings[i].ending) + 3
-        && strcmp (stem + length - strlen (endings[i].ending), endings[i].ending) == 0
+    if (length >= endings[i].length + 3 && stem[length - endings[i].length] == *endings[i].ending
+        && strcmp (stem + length - endings[i].length, endings[i].ending) == 0
         && !g_str_has_suffix (stem, "ss"))
       {
-        strcpy (stem + length - strlen (endings[i].ending), endings[i].instead);
+        strcpy (stem + length - endings[i].length, endings[i].instead);
         length = strlen (stem);
         break;
       }
@@ -275,7 +265,7 @@ add_word (SafeguardWords *self, const char *typed, gsize written, SafeguardPause
       = word.known >= 0 ? SAFEGUARD_TEXT_AT (self->lexicon->words, word.known) : typed;
 
   word.stem = safeguard_words_find_stem (self->lexicon, meant);
-  if (g_strv_contains (turns, meant))
+  if (safeguard_ids_contain (turns, meant))
     word.pause = MAX (word.pause, SAFEGUARD_PAUSE_BUT);
   word.sentence = last == NULL ? 0 : last->sentence + (word.pause == SAFEGUARD_PAUSE_END);
   g_array_append_val (self->words, word);
@@ -318,6 +308,9 @@ is_of_word (const char *at)
 static SafeguardPause
 pause_of (const char *text, const char *at)
 {
+  if (*at == ' ')
+    return SAFEGUARD_PAUSE_NONE;
+
   gunichar sign = g_utf8_get_char (at);
 
   if (sign < 128 && strchr (".;!?\n", (int)sign) != NULL)

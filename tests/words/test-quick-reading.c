@@ -181,6 +181,42 @@ test_listed_patterns (void)
   g_assert_cmpuint (n_matched, >, 300);
 }
 
+/* --- lists of words */
+
+static int
+find_by_scanning (const SafeguardTexts *texts, const char *text)
+{
+  for (guint i = 0; i < texts->n; i++)
+    if (g_str_equal (SAFEGUARD_TEXT_AT (*texts, i), text))
+      return (int)i;
+
+  return -1;
+}
+
+/* lexicon.py makes the tables, and the library must search them in the same way. */
+static void
+test_lookups (void)
+{
+  const SafeguardLexicon *lexicon = &safeguard_lexicon;
+  const SafeguardTexts *const lists[] = {&lexicon->words, &lexicon->stems,  &lexicon->typed,
+                                         &lexicon->kept,  &lexicon->either, &lexicon->people};
+
+  for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
+    {
+      g_assert_cmpuint (lists[i]->n, >, 0);
+      for (guint place = 0; place < lists[i]->n; place++)
+        g_assert_cmpint (safeguard_texts_find (lists[i], SAFEGUARD_TEXT_AT (*lists[i], place)), ==,
+                         place);
+      for (int n = 0; n < 100; n++)
+        {
+          g_autofree char *word = g_strconcat (pick_word (), PICK ("", "", "x", "é"), NULL);
+
+          g_assert_cmpint (safeguard_texts_find (lists[i], word), ==,
+                           find_by_scanning (lists[i], word));
+        }
+    }
+}
+
 /* --- typos */
 
 /* A letter is left out, added, changed or moved. The first letter stays. */
@@ -215,6 +251,7 @@ main (int argc, char **argv)
   g_test_add_func ("/words/quick/fields", test_fields);
   g_test_add_func ("/words/quick/any-pattern", test_any_pattern);
   g_test_add_func ("/words/quick/listed-patterns", test_listed_patterns);
+  g_test_add_func ("/words/quick/lookups", test_lookups);
   g_test_add_func ("/words/quick/typos", test_typos);
 
   return g_test_run ();
