@@ -4,6 +4,7 @@
 
 #include "casework/safeguard-casework-private.h"
 #include "safeguard-event-fields-private.h"
+#include "safeguard-ids-private.h"
 #include "safeguard-policy-casework-private.h"
 
 /* --- the lines of the usual order */
@@ -30,17 +31,18 @@ find_line (const char *id, const char *otherwise)
     {
       gboolean lists
           = id != NULL && safeguard_node_list_has (safeguard_node_get (line, "types"), id);
+      const char *role = safeguard_node_say (line, "role");
 
       if (lists)
-        name = safeguard_node_say (line, "role");
-      if (g_str_equal (safeguard_node_say (line, "role"), name))
+        name = role;
+      if (safeguard_id_equal (role, name))
         found.place = place;
       if (lists)
         break;
       place++;
     }
   for (guint i = 0; i < G_N_ELEMENTS (roles); i++)
-    if (g_str_equal (roles[i].name, name))
+    if (safeguard_id_equal (roles[i].name, name))
       found.role = roles[i].role;
 
   return found;
@@ -149,7 +151,7 @@ is_content (const char *field)
       "id", "type", "at", "recorded", "sequence", SAFEGUARD_FIELD_TIME, SAFEGUARD_FIELD_RECORDED_BY,
       NULL};
 
-  return !g_strv_contains (general, field) && !g_str_has_prefix (field, "x-");
+  return !safeguard_ids_contain (general, field) && !g_str_has_prefix (field, "x-");
 }
 
 gboolean

@@ -225,6 +225,30 @@ class Import(unittest.TestCase):
         events = rows(child(2), '2 case-closed ; 2 facts abuse')
         self.assertIn('strategy-discussion', work(area().import_record('concern', events)))
 
+    def test_the_rest_of_the_history_decides_whether_a_tie_matters(self):
+        tie = '2 went-missing ; 2 child-found-or-returned'
+        self.assertEqual(self.refusal(rows(child(9), '5 went-missing', tie)), 'wrong-value')
+        for parts in (('5 went-missing ; 4 child-found-or-returned', tie),
+                      ('5 went-missing', tie, '1 child-found-or-returned')):
+            events = rows(child(9), *parts)
+            self.assertEqual(len(area().import_record('concern', events).events), len(events))
+
+    def test_a_tie_that_is_not_tried_has_no_other_order_in_a_feed(self):
+        """An import settles these ties from their roles. A feed evaluates them, and must find no doubt."""
+        reports = 'facts neglect', 'facts immediate-danger', 'facts abuse immediate-danger=no', 'went-missing'
+        later = ('referral-received', 'referral-decided', 'strategy-discussion', 'child-seen', 'assessment-completed',
+                 'child-in-need-plan-began', f'case-closed {OK}')
+        histories = [f'3 {report} ; 3 {one} ; 3 {other} ; 1 facts abuse'
+                     for report in reports for one, other in itertools.combinations(later, 2)]
+        histories += [f'9 facts neglect ; 8 referral-received ; 3 {first} ; 3 child-in-need-plan-began'
+                      for first in (*reports, *later[:5])]
+        for history in histories:
+            with self.subTest(history):
+                feed, imported = Feed(history), area().import_record('concern', rows(history))
+                self.assertEqual(feed.having('order-assumed'), set())
+                self.assertEqual(*([event['id'] for event in record.current_events]
+                                   for record in (feed.record, imported)))
+
     def test_recorded_gives_the_order(self):
         events = [{**event, 'recorded': f'{event["at"]}T1{number}:00'} for number, event in enumerate(self.EVENTS)]
         self.assertTrue(MISSING & work(area().import_record('concern', events[::-1])))
