@@ -68,20 +68,32 @@ safeguard_year_find_percent (gint64 part, gint64 whole)
 
 typedef struct
 {
+  guint64 ranks; /* the agency's and then the group's. It comes first, so that it can be a key */
+  SafeguardYearTurnout turnout;
+} Ranked;
+
+typedef struct
+{
   GHashTable *agencies, *groups; /* the rank of each name, from 1 */
-  GHashTable *turnouts;          /* by the ranks of both */
+  GHashTable *by_ranks;          /* a set of Ranked */
+  GPtrArray *ranked;             /* which owns them */
 } Count;
 
 /* The total sorts after every name. */
+static constexpr guint RANK_OF_TOTAL = G_MAXINT;
+
 static guint
 find_rank (GHashTable *ranks, const char *name)
 {
-  if (name == NULL)
-    return G_MAXINT;
-  if (!g_hash_table_contains (ranks, name))
-    g_hash_table_insert (ranks, (char *)name, GUINT_TO_POINTER (g_hash_table_size (ranks) + 1));
+  guint rank = name != NULL ? GPOINTER_TO_UINT (g_hash_table_lookup (ranks, name)) : RANK_OF_TOTAL;
 
-  return GPOINTER_TO_UINT (g_hash_table_lookup (ranks, name));
+  if (rank == 0)
+    {
+      rank = g_hash_table_size (ranks) + 1;
+      g_hash_table_insert (ranks, (char *)name, GUINT_TO_POINTER (rank));
+    }
+
+  return rank;
 }
 
 static guint
@@ -92,18 +104,28 @@ hash_ranks (gconstpointer ranks)
   return (guint)(both >> 32) * 65599u + (guint)both;
 }
 
+/* @group is the name with the rank @group_rank. */
 static void
-count_seat (Count *self, const char *agency, const char *group, const SafeguardYearSeat *seat)
+count_seat (Count *self,
+            guint agency_rank,
+            guint group_rank,
+            const char *group,
+            const SafeguardYearSeat *seat)
 {
-  guint64 key = (guint64)find_rank (self->agencies, agency) << 32 | find_rank (self->groups, group);
-  SafeguardYearTurnout *turnout = g_hash_table_lookup (self->turnouts, &key);
+  guint64 ranks = (guint64)agency_rank << 32 | group_rank;
+  Ranked *ranked = g_hash_table_lookup (self->by_ranks, &ranks);
 
-  if (turnout == NULL)
+  if (ranked == NULL)
     {
-      turnout = g_new (SafeguardYearTurnout, 1);
-      *turnout = (SafeguardYearTurnout){.agency = agency, .group = group};
-      g_hash_table_insert (self->turnouts, g_memdup2 (&key, sizeof key), turnout);
+      ranked = g_new (Ranked, 1);
+      *ranked = (Ranked){
+          ranks, {.agency = agency_rank != RANK_OF_TOTAL ? seat->agency : NULL, .group = group}};
+      g_hash_table_add (self->by_ranks, ranked);
+      g_ptr_array_add (self->ranked, ranked);
     }
+
+  SafeguardYearTurnout *turnout = &ranked->turnout;
+
   turnout->expected++;
   turnout->present += seat->presence >= SAFEGUARD_YEAR_PRESENCE_DEPUTY;
   turnout->deputies += seat->presence == SAFEGUARD_YEAR_PRESENCE_DEPUTY;
@@ -117,21 +139,23 @@ count_meeting (Count *self, const SafeguardYearMeeting *meeting)
   for (guint i = 0; meeting->seats != NULL && i < meeting->seats->len; i++)
     {
       const SafeguardYearSeat *seat = &g_array_index (meeting->seats, SafeguardYearSeat, i);
+      guint agency = find_rank (self->agencies, seat->agency);
+      guint group = find_rank (self->groups, meeting->group);
 
-      count_seat (self, NULL, NULL, seat);
+      count_seat (self, RANK_OF_TOTAL, RANK_OF_TOTAL, NULL, seat);
       if (seat->agency != NULL)
-        count_seat (self, seat->agency, NULL, seat);
+        count_seat (self, agency, RANK_OF_TOTAL, NULL, seat);
       if (meeting->group != NULL)
-        count_seat (self, NULL, meeting->group, seat);
+        count_seat (self, RANK_OF_TOTAL, group, meeting->group, seat);
       if (seat->agency != NULL && meeting->group != NULL)
-        count_seat (self, seat->agency, meeting->group, seat);
+        count_seat (self, agency, group, meeting->group, seat);
     }
 }
 
 static int
 compare_ranks (gconstpointer a, gconstpointer b)
 {
-  guint64 one = *(const guint64 *)a, other = *(const guint64 *)b;
+  guint64 one = (*(Ranked *const *)a)->ranks, other = (*(Ranked *const *)b)->ranks;
 
   return (one > other) - (one < other);
 }
@@ -144,10 +168,9 @@ safeguard_year_count_attendance (const SafeguardYearRecords *records,
 {
   g_autoptr (GHashTable) agencies = g_hash_table_new (g_str_hash, g_str_equal);
   g_autoptr (GHashTable) groups = g_hash_table_new (g_str_hash, g_str_equal);
-  g_autoptr (GHashTable) turnouts
-      = g_hash_table_new_full (hash_ranks, g_int64_equal, g_free, g_free);
-  Count count = {agencies, groups, turnouts};
-  GArray *all = g_array_new (FALSE, FALSE, sizeof (SafeguardYearTurnout));
+  g_autoptr (GHashTable) by_ranks = g_hash_table_new (hash_ranks, g_int64_equal);
+  g_autoptr (GPtrArray) ranked = g_ptr_array_new_with_free_func (g_free);
+  Count count = {agencies, groups, by_ranks, ranked};
 
   for (guint i = 0; i < records->agencies->len; i++)
     find_rank (agencies, g_array_index (records->agencies, SafeguardYearAgency, i).name);
@@ -157,11 +180,12 @@ safeguard_year_count_attendance (const SafeguardYearRecords *records,
     if (!meeting->is_cancelled && meeting->day >= from && meeting->day <= to
         && (group == NULL || g_strcmp0 (group, meeting->group) == 0))
       count_meeting (&count, meeting);
+  g_ptr_array_sort (ranked, compare_ranks);
 
-  g_autoptr (GList) keys = g_list_sort (g_hash_table_get_keys (turnouts), compare_ranks);
+  GArray *all = g_array_sized_new (FALSE, FALSE, sizeof (SafeguardYearTurnout), ranked->len);
 
-  for (const GList *key = keys; key != NULL; key = key->next)
-    g_array_append_vals (all, g_hash_table_lookup (turnouts, key->data), 1);
+  for (guint i = 0; i < ranked->len; i++)
+    g_array_append_val (all, ((Ranked *)ranked->pdata[i])->turnout);
 
   return all;
 }
