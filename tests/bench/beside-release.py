@@ -14,6 +14,7 @@ import functools
 import importlib
 import json
 import os
+import random
 import subprocess
 import sys
 import tempfile
@@ -29,6 +30,11 @@ EXAMPLES = Path(__file__).resolve().parents[2] / 'examples'
 STOCKPORT = ('-p', 'stockport', '--on', '2019-10-01')
 # For each limit, a job is repeated until it has had that many runs or has used that many seconds.
 LIMITS = ((5, 40), (200, 4))
+REASONS = ('Agreed at the daily meeting', 'School is supporting the family and mum has agreed to early help',
+           'No previous contacts, and the health visitor has no concerns',
+           'Third contact this year about shouting at home, so an assessment is needed',
+           'Parents declined support, and the threshold for a child in need is not met',
+           'Discussed with the duty manager after checks with the GP and the school')
 
 
 class Job(NamedTuple):
@@ -68,14 +74,16 @@ def concerns(folder: Path) -> Iterator[Job]:
 
 
 def write_contacts(file: Path, size: int) -> Path:
-    """Stored concerns, each with its facts and a judgement, over 300 days."""
+    """Stored concerns over 300 days. Each has its facts, and a judgement whose reason must be read for harm."""
+    dice = random.Random(1)
     signs = ('neglect', 'domestic-abuse', 'self-harm', 'additional-need', 'complex-needs', 'significant-harm')
     with file.open('w', encoding='utf-8') as out:
         for number in range(size):
             at = (datetime.date(2019, 10, 1) + datetime.timedelta(number % 300)).isoformat()
             dates = {'at': at, 'recorded': f'{at}T12:00:00+00:00'}
             facts = {sign: 'yes' for bit, sign in enumerate(signs) if number >> bit & 1}
-            judgement = {'level': 1 + number % 7 % 4, 'by': 'team-manager', 'reason': 'Agreed at the daily meeting.'}
+            reason = f'{dice.choice(REASONS)}. Reference {dice.randrange(10**6)}.'
+            judgement = {'level': 1 + number % 7 % 4, 'by': 'team-manager', 'reason': reason}
             events = [{'id': 'e1', 'type': 'facts', 'age': number % 17, **dates, **facts},
                       {'id': 'e2', 'type': 'judgement', **dates, **judgement}]
             print(json.dumps({'safeguard-record': 1, 'kind': 'concern', 'id': f'c-{number}', 'area': 'stockport',
