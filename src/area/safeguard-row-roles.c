@@ -50,12 +50,6 @@ find_line (const char *id, const char *otherwise)
 
 /* --- an area's own events in a child's case */
 
-static gboolean
-can_meet (const SafeguardCaseworkEvent *event, const SafeguardWhen *when)
-{
-  return when != NULL && when->needs != NULL && safeguard_word_set_has (when->needs, event->word);
-}
-
 /* Its line is the last of those for the events that it counts as, and for a stage that it closes.
  */
 static void
@@ -76,16 +70,19 @@ place_own_event (const SafeguardAreaRecord *record, const char *id, SafeguardRow
 
   if (own == NULL || !own->rule.is_local || type->place != find_line (NULL, "other").place)
     return;
-  for (guint i = 0; i < rules->parts[SAFEGUARD_CASEWORK_STAGES]->len; i++)
-    if (can_meet (
-            own,
-            ((SafeguardCaseworkStage *)rules->parts[SAFEGUARD_CASEWORK_STAGES]->pdata[i])->closes))
+
+  const GPtrArray *stages = rules->parts[SAFEGUARD_CASEWORK_STAGES];
+  const GPtrArray *events = rules->implied_events;
+
+  for (guint i = 0; i < stages->len; i++)
+    if (safeguard_when_needs_word (((SafeguardCaseworkStage *)stages->pdata[i])->closes, own->word))
       *type = find_line (ending, "other");
-  for (guint i = 0; i < rules->implied_events->len; i++)
+  for (guint i = 0; i < events->len; i++)
     {
-      const SafeguardCaseworkRule *implied = rules->implied_events->pdata[i];
-      SafeguardRowType line
-          = can_meet (own, implied->when) ? find_line (implied->id, "other") : *type;
+      const SafeguardCaseworkRule *implied = events->pdata[i];
+      SafeguardRowType line = safeguard_when_needs_word (implied->when, own->word)
+                                  ? find_line (implied->id, "other")
+                                  : *type;
 
       if (line.place > type->place)
         *type = line;

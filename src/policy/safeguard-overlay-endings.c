@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Works out which national tasks in a child's case each of an overlay's own events can end. It
- * reads the conditions, and assumes that the case may be in any state. */
+/* Reports which national tasks in a child's case each of an overlay's own events can end. */
 #include "safeguard-overlay-check-private.h"
 
 #include "safeguard-national-rules-private.h"
@@ -8,123 +7,6 @@
 
 /* More than this are only counted, if a national event ends them too. */
 #define MAX_LISTED 12
-
-/* What an entry with one event can say. */
-typedef struct
-{
-  const SafeguardCaseworkRules *rules;
-  SafeguardWordSet decided; /* the words that follow from the event alone, unlike a field or fact */
-  SafeguardWordSet possible, certain;
-} Entry;
-
-static gboolean can_hold (const Entry *self, const SafeguardWhen *when);
-
-static gboolean
-must_hold (const Entry *self, const SafeguardWhen *when)
-{
-  gboolean is_any = when->type == SAFEGUARD_WHEN_ANY;
-
-  if (when->type == SAFEGUARD_WHEN_WORD)
-    return safeguard_word_set_has (&self->certain, when->value);
-  if (!is_any && when->type != SAFEGUARD_WHEN_ALL && when->type != SAFEGUARD_WHEN_NONE)
-    return FALSE;
-  for (const SafeguardWhen *part = when->first; part != NULL; part = part->next)
-    if ((when->type == SAFEGUARD_WHEN_NONE ? !can_hold (self, part) : must_hold (self, part))
-        == is_any)
-      return is_any;
-
-  return !is_any;
-}
-
-static gboolean
-can_hold (const Entry *self, const SafeguardWhen *when)
-{
-  gboolean is_any = when->type == SAFEGUARD_WHEN_ANY;
-
-  if (when->type == SAFEGUARD_WHEN_WORD)
-    return safeguard_word_set_has (&self->possible, when->value)
-           || !safeguard_word_set_has (&self->decided, when->value);
-  if (!is_any && when->type != SAFEGUARD_WHEN_ALL && when->type != SAFEGUARD_WHEN_NONE)
-    return TRUE;
-  for (const SafeguardWhen *part = when->first; part != NULL; part = part->next)
-    if ((when->type == SAFEGUARD_WHEN_NONE ? !must_hold (self, part) : can_hold (self, part))
-        == is_any)
-      return is_any;
-
-  return !is_any;
-}
-
-/* Whether @when can hold because of the event, and not just at the same time. */
-static gboolean
-can_cause (const Entry *self, const SafeguardWhen *when)
-{
-  if (when == NULL)
-    return FALSE;
-  if (when->type == SAFEGUARD_WHEN_WORD)
-    return safeguard_word_set_has (&self->possible, when->value);
-  if (when->type != SAFEGUARD_WHEN_ANY && when->type != SAFEGUARD_WHEN_ALL)
-    return FALSE;
-  for (const SafeguardWhen *part = when->first; part != NULL; part = part->next)
-    if (can_cause (self, part))
-      return when->type == SAFEGUARD_WHEN_ANY || can_hold (self, when);
-
-  return FALSE;
-}
-
-/* Notes that only an event can say @word. Returns whether it has just become possible. */
-static gboolean
-say (Entry *self, guint word, gboolean is_possible)
-{
-  if (word == SAFEGUARD_NO_WORD)
-    return FALSE;
-  safeguard_word_set_add (&self->decided, word);
-  if (!is_possible || safeguard_word_set_has (&self->possible, word))
-    return FALSE;
-  safeguard_word_set_add (&self->possible, word);
-
-  return TRUE;
-}
-
-static gboolean
-can_end (const Entry *self, const SafeguardCaseworkStep *step)
-{
-  return can_cause (self, step->done_by) || can_cause (self, step->ended_by)
-         || (step->stage != NULL && safeguard_word_set_has (&self->possible, step->stage->closed));
-}
-
-/* Adds the events, stages and endings that follow directly. Returns whether there were any. */
-static gboolean
-follow (Entry *self)
-{
-  GPtrArray *const *parts = self->rules->parts;
-  gboolean is_more = FALSE;
-
-  for (guint i = 0; i < parts[SAFEGUARD_CASEWORK_EVENTS]->len; i++)
-    {
-      const SafeguardCaseworkEvent *event = parts[SAFEGUARD_CASEWORK_EVENTS]->pdata[i];
-
-      is_more |= say (self, event->word, can_cause (self, event->rule.when));
-      if (event->rule.when != NULL && must_hold (self, event->rule.when))
-        safeguard_word_set_add (&self->certain, event->word);
-    }
-  for (guint i = 0; i < parts[SAFEGUARD_CASEWORK_STAGES]->len; i++)
-    {
-      const SafeguardCaseworkStage *stage = parts[SAFEGUARD_CASEWORK_STAGES]->pdata[i];
-
-      is_more |= say (self, stage->opened, can_cause (self, stage->opens));
-      is_more |= say (self, stage->closed,
-                      can_cause (self, stage->closes) || can_cause (self, stage->closes_latest));
-    }
-  for (guint i = 0; i < parts[SAFEGUARD_CASEWORK_STEPS]->len; i++)
-    {
-      const SafeguardCaseworkStep *step = parts[SAFEGUARD_CASEWORK_STEPS]->pdata[i];
-
-      is_more |= say (self, step->done, can_cause (self, step->done_by));
-      is_more |= say (self, step->ended, can_end (self, step));
-    }
-
-  return is_more;
-}
 
 static gboolean
 is_national_step (const SafeguardCaseworkRules *rules, const SafeguardCaseworkStep *step)
@@ -152,11 +34,11 @@ append_id (GString *list, const char *id)
   g_string_append_printf (list, "%s'%s'", list->len > 0 ? ", " : "", id);
 }
 
-/* The default events that @self can count as. (transfer full) */
+/* The default events that an entry with @effects can count as. (transfer full) */
 static GString *
-list_national_events (const Entry *self)
+list_national_events (const SafeguardCaseworkRules *rules, const SafeguardEventEffects *effects)
 {
-  const GPtrArray *events = self->rules->parts[SAFEGUARD_CASEWORK_EVENTS];
+  const GPtrArray *events = rules->parts[SAFEGUARD_CASEWORK_EVENTS];
   GString *list = g_string_new (NULL);
 
   for (guint i = 0; i < events->len; i++)
@@ -164,7 +46,7 @@ list_national_events (const Entry *self)
       const SafeguardCaseworkEvent *event = events->pdata[i];
 
       if (!event->rule.is_local && event->rule.nodes->len > 0
-          && safeguard_word_set_has (&self->possible, event->word))
+          && safeguard_event_effects_can_count_as (effects, event))
         append_id (list, event->rule.id);
     }
 
@@ -172,26 +54,21 @@ list_national_events (const Entry *self)
 }
 
 static void
-check_event (const Entry *blank,
+check_event (const SafeguardCaseworkRules *rules,
              const SafeguardCaseworkEvent *event,
              const SafeguardNode *written,
              SafeguardIssueLog *log)
 {
-  const GPtrArray *steps = blank->rules->parts[SAFEGUARD_CASEWORK_STEPS];
+  const GPtrArray *steps = rules->parts[SAFEGUARD_CASEWORK_STEPS];
   g_autoptr (GString) responses = g_string_new (NULL), others = g_string_new (NULL);
-  Entry entry = *blank;
+  g_autofree SafeguardEventEffects *effects = safeguard_event_effects_new (rules, event);
   guint n_others = 0;
 
-  say (&entry, event->word, TRUE);
-  safeguard_word_set_add (&entry.certain, event->word);
-  while (follow (&entry))
-    continue;
   for (guint i = 0; i < steps->len; i++)
     {
       const SafeguardCaseworkStep *step = steps->pdata[i];
 
-      if (is_national_step (blank->rules, step) && step != blank->rules->other
-          && can_end (&entry, step))
+      if (is_national_step (rules, step) && safeguard_event_effects_can_end (effects, step))
         {
           append_id (step->is_response ? responses : others, step->rule.id);
           n_others += !step->is_response;
@@ -200,7 +77,7 @@ check_event (const Entry *blank,
   if (responses->len == 0 && others->len == 0)
     return;
 
-  g_autoptr (GString) counts_as = list_national_events (&entry);
+  g_autoptr (GString) counts_as = list_national_events (rules, effects);
   g_autofree char *name = g_strconcat ("events.", event->rule.id, NULL);
   g_autoptr (GString) message = g_string_new (NULL), remedy = g_string_new (NULL);
   /* A national event brings its own safeguards, such as a manager's review of a closure. */
@@ -292,15 +169,14 @@ safeguard_overlay_check_endings (const SafeguardPack *overlay,
       && safeguard_pack_find (overlay, "timescales") == NULL)
     return;
 
-  Entry blank = {.rules = safeguard_thresholds_peek_casework (thresholds)};
-  const GPtrArray *events = blank.rules->parts[SAFEGUARD_CASEWORK_EVENTS];
+  const SafeguardCaseworkRules *rules = safeguard_thresholds_peek_casework (thresholds);
+  const GPtrArray *events = rules->parts[SAFEGUARD_CASEWORK_EVENTS];
 
-  follow (&blank);
   for (guint i = 0; i < events->len; i++)
     {
-      const SafeguardNode *written = find_own_event (overlay, blank.rules, events->pdata[i]);
+      const SafeguardNode *written = find_own_event (overlay, rules, events->pdata[i]);
 
       if (written != NULL)
-        check_event (&blank, events->pdata[i], written, log);
+        check_event (rules, events->pdata[i], written, log);
     }
 }

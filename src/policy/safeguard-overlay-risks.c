@@ -278,12 +278,6 @@ check_added_conditions (GPtrArray *risks,
 
 /* --- timescales */
 
-static gboolean
-needs_word (const SafeguardWhen *when, guint word)
-{
-  return when != NULL && when->needs != NULL && safeguard_word_set_has (when->needs, word);
-}
-
 gboolean
 safeguard_casework_rules_has_case_event (const SafeguardCaseworkRules *rules, const char *type)
 {
@@ -297,7 +291,8 @@ safeguard_casework_rules_has_case_event (const SafeguardCaseworkRules *rules, co
     {
       const SafeguardCaseworkStage *stage = stages->pdata[i];
 
-      if (needs_word (stage->opens, event->word) || needs_word (stage->closes, event->word))
+      if (safeguard_when_needs_word (stage->opens, event->word)
+          || safeguard_when_needs_word (stage->closes, event->word))
         return TRUE;
     }
 

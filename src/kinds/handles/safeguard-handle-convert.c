@@ -27,13 +27,8 @@ describes_death (SafeguardConcern *concern, const char *fact)
   const SafeguardCaseworkRule *term
       = safeguard_casework_rules_find (safeguard_thresholds_peek_casework (concern->thresholds),
                                        SAFEGUARD_CASEWORK_TERMS, "fact-about-a-death");
-  const SafeguardWhen *words = term != NULL ? term->when : NULL;
 
-  for (const SafeguardWhen *word = words != NULL ? words->first : NULL; word; word = word->next)
-    if (g_strcmp0 (word->id, fact) == 0)
-      return TRUE;
-
-  return FALSE;
+  return term != NULL && safeguard_when_lists (term->when, fact);
 }
 
 gboolean

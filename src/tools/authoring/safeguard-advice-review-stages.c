@@ -4,39 +4,6 @@
 
 #include "safeguard-policy-casework-private.h"
 
-/* Adds the words that can help to meet @when, which may be NULL. */
-static void
-add_words (const SafeguardWhen *when, SafeguardWordSet *words)
-{
-  if (when == NULL)
-    return;
-  if (when->type == SAFEGUARD_WHEN_WORD)
-    safeguard_word_set_add (words, when->value);
-  if (when->type == SAFEGUARD_WHEN_ALL || when->type == SAFEGUARD_WHEN_ANY)
-    for (const SafeguardWhen *part = when->first; part != NULL; part = part->next)
-      add_words (part, words);
-}
-
-/* Whether @words could meet @when, in some case. */
-static gboolean
-may_meet (const SafeguardWordSet *words, const SafeguardWhen *when)
-{
-  if (when == NULL)
-    return FALSE;
-  if (when->type == SAFEGUARD_WHEN_WORD)
-    return safeguard_word_set_has (words, when->value);
-  if (when->type != SAFEGUARD_WHEN_ALL && when->type != SAFEGUARD_WHEN_ANY)
-    return TRUE;
-
-  gboolean needs_one = when->type == SAFEGUARD_WHEN_ANY;
-
-  for (const SafeguardWhen *part = when->first; part != NULL; part = part->next)
-    if (may_meet (words, part) == needs_one)
-      return needs_one;
-
-  return !needs_one;
-}
-
 static const char *
 get_name (const SafeguardCaseworkStage *stage)
 {
@@ -45,53 +12,15 @@ get_name (const SafeguardCaseworkStage *stage)
   return name != NULL ? name : stage->rule.id;
 }
 
-/* What usually happens in @stage: the events that it offers, and those that complete its tasks. A
- * stage also closes if a record skips ahead, but that is not a route to show. */
-static SafeguardWordSet
-list_usual_words (const SafeguardCaseworkRules *rules, const SafeguardCaseworkStage *stage)
-{
-  const GPtrArray *steps = rules->parts[SAFEGUARD_CASEWORK_STEPS],
-                  *events = rules->parts[SAFEGUARD_CASEWORK_EVENTS];
-  SafeguardWordSet words = {{0}};
-
-  safeguard_word_set_add (&words, stage->opened);
-  safeguard_word_set_add (&words, stage->closed);
-  SAFEGUARD_NODE_FOREACH (event, safeguard_casework_rule_get (stage, "offers"))
-    if (event->text != NULL)
-      safeguard_word_set_add (&words,
-                              safeguard_casework_rules_find_word (rules, NULL, event->text));
-  for (guint i = 0; i < steps->len; i++)
-    if (((const SafeguardCaseworkStep *)steps->pdata[i])->stage == stage)
-      add_words (((const SafeguardCaseworkStep *)steps->pdata[i])->done_by, &words);
-  /* One event may also count as another. */
-  for (guint i = 0; i < events->len; i++)
-    {
-      const SafeguardCaseworkEvent *event = events->pdata[i];
-
-      if (may_meet (&words, event->rule.when))
-        safeguard_word_set_add (&words, event->word);
-    }
-
-  return words;
-}
-
-/* The stages that usually follow @stage, or that start with it. (transfer full) */
+/* The names of the stages that can follow @stage, one per line. (transfer full) */
 static char *
 list_next (const SafeguardCaseworkRules *rules, const SafeguardCaseworkStage *stage)
 {
-  const GPtrArray *stages = rules->parts[SAFEGUARD_CASEWORK_STAGES];
+  g_autoptr (GPtrArray) stages = safeguard_casework_rules_list_next_stages (rules, stage);
   GString *names = g_string_new (NULL);
-  SafeguardWordSet words = list_usual_words (rules, stage);
 
   for (guint i = 0; i < stages->len; i++)
-    {
-      const SafeguardCaseworkStage *next = stages->pdata[i];
-
-      if (next == stage)
-        add_words (stage->opens, &words);
-      else if (!next->rule.is_off && may_meet (&words, next->opens))
-        g_string_append_printf (names, "%s%s", names->len > 0 ? "\n" : "", get_name (next));
-    }
+    g_string_append_printf (names, "%s%s", names->len > 0 ? "\n" : "", get_name (stages->pdata[i]));
 
   return g_string_free (names, FALSE);
 }
