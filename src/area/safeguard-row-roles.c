@@ -71,8 +71,8 @@ place_own_event (const SafeguardAreaRecord *record, const char *id, SafeguardRow
   if (own == NULL || !own->rule.is_local || type->place != find_line (NULL, "other").place)
     return;
 
-  const GPtrArray *stages = rules->parts[SAFEGUARD_CASEWORK_STAGES];
-  const GPtrArray *events = rules->implied_events;
+  const GPtrArray *stages = safeguard_casework_rules_list (rules, SAFEGUARD_CASEWORK_STAGES);
+  const GPtrArray *events = safeguard_casework_rules_list_implied_events (rules);
 
   for (guint i = 0; i < stages->len; i++)
     if (safeguard_when_needs_word (((SafeguardCaseworkStage *)stages->pdata[i])->closes, own->word))

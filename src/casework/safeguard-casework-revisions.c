@@ -44,10 +44,10 @@ watch_for_word (SafeguardCasework *self, const SafeguardWhen *all)
 {
   for (const SafeguardWhen *part = all->first; part != NULL; part = part->next)
     if (part->type == SAFEGUARD_WHEN_WORD
-        && (safeguard_word_set_has (&self->revising_words, part->value)
+        && (safeguard_word_set_has (&self->words->revising, part->value)
             || is_said_early (self->rules, part->value)))
       {
-        safeguard_word_set_add (&self->revising_words, part->value);
+        safeguard_word_set_add (&self->words->revising, part->value);
         return TRUE;
       }
   return FALSE;
@@ -199,7 +199,7 @@ safeguard_casework_is_steady (SafeguardCasework *self, const SafeguardCaseReport
 gboolean
 safeguard_casework_can_skip_revisions (const SafeguardCasework *self)
 {
-  return !safeguard_casework_said_any (self, &self->revising_words)
+  return !safeguard_casework_said_any (self, &self->words->revising)
          && !safeguard_casework_is (self, SAFEGUARD_TERM_ENDS_EVERYTHING)
          && !safeguard_casework_is (self, SAFEGUARD_TERM_WAIT_ENDS);
 }

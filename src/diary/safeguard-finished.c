@@ -17,7 +17,8 @@ has_open_work (SafeguardResult *result)
   const SafeguardCasework *casework = safeguard_concern_peek_file (result)->casework;
   const GPtrArray *items = safeguard_result_peek_plan (result)->items;
 
-  for (guint i = 0; i < casework->rules->parts[SAFEGUARD_CASEWORK_STAGES]->len; i++)
+  for (guint i = 0;
+       i < safeguard_casework_rules_list (casework->rules, SAFEGUARD_CASEWORK_STAGES)->len; i++)
     if (casework->periods[i].length > 0)
       return TRUE;
   for (guint i = 0; i < casework->tasks->len; i++)

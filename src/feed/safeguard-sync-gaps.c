@@ -81,7 +81,8 @@ check_names (const SafeguardCaseworkRules *rules,
           = g_str_equal (*name, SAFEGUARD_EVENT_STEP_DONE)
             || safeguard_casework_rules_find (rules, SAFEGUARD_CASEWORK_EVENTS, *name) != NULL;
       gboolean is_described
-          = safeguard_node_get (safeguard_node_get (rules->defaults, "not-checked"), *name) != NULL;
+          = safeguard_node_get (safeguard_casework_rules_get_default (rules, "not-checked"), *name)
+            != NULL;
 
       if (!(takes_events && (is_event || is_described))
           && safeguard_casework_rules_find (rules, SAFEGUARD_CASEWORK_STEPS, *name) == NULL)

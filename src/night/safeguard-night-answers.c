@@ -24,8 +24,9 @@ static const GList *
 find_periods (SafeguardResult *result, const char *id)
 {
   const SafeguardConcernFile *file = safeguard_concern_peek_file (result);
-  const GPtrArray *stages
-      = file != NULL ? file->casework->rules->parts[SAFEGUARD_CASEWORK_STAGES] : NULL;
+  const GPtrArray *stages = file != NULL ? safeguard_casework_rules_list (file->casework->rules,
+                                                                          SAFEGUARD_CASEWORK_STAGES)
+                                         : NULL;
 
   for (guint i = 0; stages != NULL && i < stages->len; i++)
     if (g_str_equal (((const SafeguardCaseworkStage *)stages->pdata[i])->rule.id, id))

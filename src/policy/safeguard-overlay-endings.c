@@ -38,7 +38,7 @@ append_id (GString *list, const char *id)
 static GString *
 list_national_events (const SafeguardCaseworkRules *rules, const SafeguardEventEffects *effects)
 {
-  const GPtrArray *events = rules->parts[SAFEGUARD_CASEWORK_EVENTS];
+  const GPtrArray *events = safeguard_casework_rules_list (rules, SAFEGUARD_CASEWORK_EVENTS);
   GString *list = g_string_new (NULL);
 
   for (guint i = 0; i < events->len; i++)
@@ -59,7 +59,7 @@ check_event (const SafeguardCaseworkRules *rules,
              const SafeguardNode *written,
              SafeguardIssueLog *log)
 {
-  const GPtrArray *steps = rules->parts[SAFEGUARD_CASEWORK_STEPS];
+  const GPtrArray *steps = safeguard_casework_rules_list (rules, SAFEGUARD_CASEWORK_STEPS);
   g_autoptr (GString) responses = g_string_new (NULL), others = g_string_new (NULL);
   g_autofree SafeguardEventEffects *effects = safeguard_event_effects_new (rules, event);
   guint n_others = 0;
@@ -156,7 +156,9 @@ find_own_event (const SafeguardPack *overlay,
   if (written == NULL)
     written = find_mention (safeguard_pack_find (overlay, "timescales"), id);
 
-  return written != NULL && !is_used_nationally (rules->layers, id) ? written : NULL;
+  return written != NULL && !is_used_nationally (safeguard_casework_rules_get_layers (rules), id)
+             ? written
+             : NULL;
 }
 
 void
@@ -170,7 +172,7 @@ safeguard_overlay_check_endings (const SafeguardPack *overlay,
     return;
 
   const SafeguardCaseworkRules *rules = safeguard_thresholds_peek_casework (thresholds);
-  const GPtrArray *events = rules->parts[SAFEGUARD_CASEWORK_EVENTS];
+  const GPtrArray *events = safeguard_casework_rules_list (rules, SAFEGUARD_CASEWORK_EVENTS);
 
   for (guint i = 0; i < events->len; i++)
     {

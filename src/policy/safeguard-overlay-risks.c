@@ -206,8 +206,9 @@ is_used_by_timescale (const SafeguardCaseworkRules *rules, const char *event)
 {
   g_autoptr (GPtrArray) events = g_ptr_array_new ();
 
-  for (guint i = 0; i < rules->timescales->len; i++)
-    safeguard_timescale_rule_add_events (rules->timescales->pdata[i], events);
+  for (guint i = 0; i < safeguard_casework_rules_list_timescales (rules)->len; i++)
+    safeguard_timescale_rule_add_events (safeguard_casework_rules_list_timescales (rules)->pdata[i],
+                                         events);
 
   return g_ptr_array_find_with_equal_func (events, event, g_str_equal, NULL);
 }
@@ -283,7 +284,7 @@ safeguard_casework_rules_has_case_event (const SafeguardCaseworkRules *rules, co
 {
   const SafeguardCaseworkEvent *event
       = safeguard_casework_rules_find (rules, SAFEGUARD_CASEWORK_EVENTS, type);
-  const GPtrArray *stages = rules->parts[SAFEGUARD_CASEWORK_STAGES];
+  const GPtrArray *stages = safeguard_casework_rules_list (rules, SAFEGUARD_CASEWORK_STAGES);
 
   if (event == NULL)
     return FALSE;
@@ -334,11 +335,13 @@ safeguard_overlay_risks_list (SafeguardThresholds *thresholds)
   GPtrArray *risks = g_ptr_array_new_with_free_func (free_risk);
 
   for (guint part = SAFEGUARD_CASEWORK_EVENTS; part < SAFEGUARD_CASEWORK_N_PARTS; part++)
-    for (guint i = 0; i < rules->parts[part]->len; i++)
+    for (guint i = 0; i < safeguard_casework_rules_list (rules, part)->len; i++)
       {
-        const SafeguardCaseworkRule *rule = rules->parts[part]->pdata[i];
+        const SafeguardCaseworkRule *rule = safeguard_casework_rules_list (rules, part)->pdata[i];
         const SafeguardCaseworkStep *step
-            = part == SAFEGUARD_CASEWORK_STEPS ? rules->parts[part]->pdata[i] : NULL;
+            = part == SAFEGUARD_CASEWORK_STEPS
+                  ? safeguard_casework_rules_list (rules, part)->pdata[i]
+                  : NULL;
         gboolean is_national
             = !rule->is_local || (step != NULL && get_national_timescale (step) != NULL);
 
@@ -376,9 +379,10 @@ check_additions (const SafeguardCaseworkRules *rules, SafeguardIssueLog *log)
          .is_warning = TRUE};
 
   for (guint part = 0; part < G_N_ELEMENTS (parts); part++)
-    for (guint i = 0; i < rules->parts[parts[part]]->len; i++)
+    for (guint i = 0; i < safeguard_casework_rules_list (rules, parts[part])->len; i++)
       {
-        const SafeguardCaseworkRule *rule = rules->parts[parts[part]]->pdata[i];
+        const SafeguardCaseworkRule *rule
+            = safeguard_casework_rules_list (rules, parts[part])->pdata[i];
 
         if (!rule->is_local)
           continue;

@@ -243,7 +243,9 @@ is_used_elsewhere (const Records *self, const char *event, const char *id)
   SafeguardThresholds *thresholds = safeguard_policy_get_thresholds (self->policy, NULL);
 
   if (thresholds == NULL || is_event_of ("concern", event)
-      || uses_event (safeguard_thresholds_peek_casework (thresholds)->defaults, event, id, FALSE))
+      || uses_event (
+          safeguard_casework_rules_get_defaults (safeguard_thresholds_peek_casework (thresholds)),
+          event, id, FALSE))
     return TRUE;
   for (guint i = 0; i < safeguard_layers_get_n_packs (self->layers); i++)
     {

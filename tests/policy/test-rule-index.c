@@ -3,7 +3,7 @@
 #include <glib/gstdio.h>
 #include <string.h>
 
-#include "casework/safeguard-casework-private.h"
+#include "casework/safeguard-casework-internal.h"
 #include "safeguard-policy-casework-private.h"
 #include "safeguard-releases-private.h"
 
@@ -66,15 +66,15 @@ check_each_word (const SafeguardCaseworkRules *rules)
         {
           const SafeguardCaseworkState *state = states->pdata[i];
 
-          n_matches += check_selected (casework->tested.states, i, state->from, word);
-          n_matches += check_selected (casework->tested.states, i, state->until, word);
+          n_matches += check_selected (casework->words->tested.states, i, state->from, word);
+          n_matches += check_selected (casework->words->tested.states, i, state->until, word);
         }
       for (guint i = 0; i < steps->len; i++)
         {
           const SafeguardCaseworkStep *step = steps->pdata[i];
 
-          n_matches += check_selected (casework->tested.steps, i, step->starts, word);
-          n_matches += check_selected (casework->tested.steps, i, step->local_starts, word);
+          n_matches += check_selected (casework->words->tested.steps, i, step->starts, word);
+          n_matches += check_selected (casework->words->tested.steps, i, step->local_starts, word);
         }
       safeguard_casework_free (casework);
     }

@@ -15,7 +15,7 @@ compare_entered (gconstpointer a, gconstpointer b)
 GPtrArray *
 safeguard_concern_list_actions (const SafeguardConcernFile *file, const char *list)
 {
-  const SafeguardNode *events = safeguard_node_get (file->rules->defaults, list);
+  const SafeguardNode *events = safeguard_casework_rules_get_default (file->rules, list);
   GPtrArray *actions = NULL;
 
   for (guint i = 0; i < file->n_entries; i++)

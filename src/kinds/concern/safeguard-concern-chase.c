@@ -51,8 +51,7 @@ add_chase (SafeguardConcernItems *self, const SafeguardDraftItem *item, Safeguar
   gboolean is_pressing
       = casework->at.day > item->parts.due + days_until_pressing
         && casework->at.day >= MAX (asked, booking.made) + days_to_answer
-        && safeguard_casework_holds_for (
-            casework, casework->rules->terms[SAFEGUARD_TERM_KEEPER_CHASES_TODAY], item->task);
+        && safeguard_casework_task_is (casework, item->task, SAFEGUARD_TERM_KEEPER_CHASES_TODAY);
   SafeguardUrgency urgency = is_pressing ? SAFEGUARD_URGENCY_TODAY : SAFEGUARD_URGENCY_NEXT;
   SafeguardItemParts parts
       = {.id = safeguard_concern_items_keep (self, safeguard_chase_make_id (item->parts.id)),

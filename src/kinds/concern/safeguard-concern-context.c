@@ -59,7 +59,8 @@ describe_escalation (const SafeguardConcernItems *self)
 static char *
 describe_history (const SafeguardCasework *casework)
 {
-  const GPtrArray *states = casework->rules->parts[SAFEGUARD_CASEWORK_STATES];
+  const GPtrArray *states
+      = safeguard_casework_rules_list (casework->rules, SAFEGUARD_CASEWORK_STATES);
   GString *text = g_string_new (NULL);
 
   for (guint i = 0; i < states->len; i++)

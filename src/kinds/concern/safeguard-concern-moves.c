@@ -220,7 +220,7 @@ safeguard_moves_join_departures (SafeguardResult *result,
 
   FOREACH_MOVE (move, self)
     {
-      const SafeguardNode *rule = safeguard_node_get (rules->defaults, "transfer");
+      const SafeguardNode *rule = safeguard_casework_rules_get_default (rules, "transfer");
       guint place = 0;
 
       while (((SafeguardCaseEntry *)entries->pdata[place])->event != move->event)

@@ -41,8 +41,8 @@ safeguard_concern_redate_reviews (SafeguardHistory *history, SafeguardThresholds
   if (versions == events || !safeguard_history_has_type (history, SAFEGUARD_EVENT_NOTE_REVIEWED))
     return;
 
-  const SafeguardNode *types = safeguard_node_get (
-      safeguard_thresholds_peek_casework (thresholds)->defaults, "act-on-reports");
+  const SafeguardNode *types = safeguard_casework_rules_get_default (
+      safeguard_thresholds_peek_casework (thresholds), "act-on-reports");
   g_autoptr (GPtrArray) responses = g_ptr_array_new ();
   SafeguardEntryOrder *order = safeguard_entry_order_new (history);
 

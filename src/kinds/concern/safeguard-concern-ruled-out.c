@@ -7,7 +7,8 @@
 static gboolean
 is_listed (const SafeguardConcernFile *file, const char *list, const char *id)
 {
-  const SafeguardNode *lists = safeguard_node_get (file->rules->defaults, "no-danger-or-harm");
+  const SafeguardNode *lists
+      = safeguard_casework_rules_get_default (file->rules, "no-danger-or-harm");
 
   return safeguard_node_list_has (safeguard_node_get (lists, list), id);
 }
@@ -250,7 +251,8 @@ has_outside_reporter (const SafeguardConcernFile *file)
 static gboolean
 is_from_elsewhere (const SafeguardConcernFile *file)
 {
-  const SafeguardNode *lists = safeguard_node_get (file->rules->defaults, "no-danger-or-harm");
+  const SafeguardNode *lists
+      = safeguard_casework_rules_get_default (file->rules, "no-danger-or-harm");
 
   SAFEGUARD_NODE_FOREACH (answer, safeguard_node_get (lists, "from-elsewhere"))
     if (get_latest (file, answer->key)

@@ -11,7 +11,8 @@ static GSList *
 list_open_periods (SafeguardResult *result)
 {
   const SafeguardCasework *casework = safeguard_concern_peek_file (result)->casework;
-  const SafeguardNode *unlisted = safeguard_node_get (casework->rules->defaults, "unlisted-stages");
+  const SafeguardNode *unlisted
+      = safeguard_casework_rules_get_default (casework->rules, "unlisted-stages");
   GSList *periods = NULL;
 
   for (const SafeguardCasePeriod *period = casework->last_period; period != NULL;
@@ -24,7 +25,7 @@ list_open_periods (SafeguardResult *result)
 static const SafeguardNode *
 get_start_rule (const SafeguardCasework *casework, const SafeguardCasePeriod *period)
 {
-  return safeguard_node_get (safeguard_node_get (casework->rules->defaults, "stage-starts"),
+  return safeguard_node_get (safeguard_casework_rules_get_default (casework->rules, "stage-starts"),
                              period->rule->rule.id);
 }
 
@@ -73,8 +74,9 @@ static Detail
 find_detail (SafeguardResult *result, const SafeguardCasePeriod *period)
 {
   const SafeguardCasework *casework = safeguard_concern_peek_file (result)->casework;
-  const char *field = safeguard_node_say (
-      safeguard_node_get (casework->rules->defaults, "stage-details"), period->rule->rule.id);
+  const char *field
+      = safeguard_node_say (safeguard_casework_rules_get_default (casework->rules, "stage-details"),
+                            period->rule->rule.id);
 
   for (guint i = casework->entries->len; field != NULL && i-- > 0;)
     {
@@ -158,7 +160,8 @@ safeguard_concern_write_stages (SafeguardResult *result, SafeguardJson *json)
 static const SafeguardNode *
 get_row_rule (const SafeguardCasework *casework, const char *key)
 {
-  return safeguard_node_get (safeguard_node_get (casework->rules->defaults, "stage-row"), key);
+  return safeguard_node_get (safeguard_casework_rules_get_default (casework->rules, "stage-row"),
+                             key);
 }
 
 /* The oldest open period of @stage, which may be NULL. */

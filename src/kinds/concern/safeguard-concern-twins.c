@@ -80,7 +80,7 @@ join_ticks (SafeguardConcernFile *file)
 void
 safeguard_concern_join_twins (SafeguardConcernFile *file)
 {
-  SAFEGUARD_NODE_FOREACH (fact, safeguard_node_get (file->rules->defaults, "also-facts"))
+  SAFEGUARD_NODE_FOREACH (fact, safeguard_casework_rules_get_default (file->rules, "also-facts"))
     {
       int number = safeguard_vocabulary_find (file->thresholds->vocabulary, fact->text);
 

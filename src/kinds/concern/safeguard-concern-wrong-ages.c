@@ -55,7 +55,8 @@ affirms (const SafeguardCaseEntry *entry, const SafeguardNode *fields)
 static void
 find_evidence (SafeguardAgeChecker *self)
 {
-  const SafeguardNode *lists = safeguard_node_get (self->file->rules->defaults, "shows-a-child");
+  const SafeguardNode *lists
+      = safeguard_casework_rules_get_default (self->file->rules, "shows-a-child");
 
   self->has_evidence = TRUE;
   for (guint i = 0; i < self->file->n_entries; i++)

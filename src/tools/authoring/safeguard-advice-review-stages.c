@@ -31,7 +31,7 @@ safeguard_advice_review_add_diagram (SafeguardAdviceReview *self)
   static const SafeguardListingColumn columns[]
       = {{"stage", "Stage"}, {"next", "Can lead to"}, {NULL}};
   const SafeguardCaseworkRules *rules = safeguard_thresholds_peek_casework (self->thresholds);
-  const GPtrArray *stages = rules->parts[SAFEGUARD_CASEWORK_STAGES];
+  const GPtrArray *stages = safeguard_casework_rules_list (rules, SAFEGUARD_CASEWORK_STAGES);
   SafeguardListing *table = safeguard_listing_new (
       "stages", "The stages of a case, and what each can lead to", columns);
 
