@@ -714,6 +714,7 @@ gboolean safeguard_item_is_late (const SafeguardItemParts *item);
 gboolean safeguard_item_has_missed_national_deadline (const SafeguardItemParts *item);
 /* Whether it is for now, but is a standing rule or may not apply. */
 gboolean safeguard_plan_is_precaution (const SafeguardPlan *self, const SafeguardItemParts *item);
+gboolean safeguard_plan_is_delay_review (const SafeguardPlan *self, const SafeguardItemParts *item);
 
 /* --- safeguard-plan-lateness.c */
 

@@ -51,7 +51,8 @@ find_waiting_since (const SafeguardPlan *plan, const SafeguardItemParts *item)
 
   /* A handle has to guess the dates of its facts. */
   if (plan->answer.danger || safeguard_area_is_for_handle (context->area)
-      || !safeguard_item_parts_is_open (item) || item->due != 0 || item->is_delay
+      || !safeguard_item_parts_is_open (item) || item->due != 0
+      || safeguard_plan_is_delay_review (plan, item)
       || MAX (item->urgency, item->stated_urgency) < SAFEGUARD_URGENCY_TODAY
       || safeguard_plan_is_precaution (plan, item))
     return 0;

@@ -54,6 +54,7 @@ typedef struct
   guint claim; /* to the headline. The highest wins, and 0 is none */
   When when;
   guint position; /* in the order of the process, which breaks a tie */
+  gboolean is_delay_review;
 } Rank;
 
 typedef struct
@@ -138,16 +139,36 @@ safeguard_plan_is_precaution (const SafeguardPlan *self, const SafeguardItemPart
   return find_when (self, item) == WHEN_PRECAUTION;
 }
 
-static int
-compare_urgency (const SafeguardItemParts *one, const SafeguardItemParts *other)
+gboolean
+safeguard_plan_is_delay_review (const SafeguardPlan *self, const SafeguardItemParts *item)
 {
+  const SafeguardKind *kind = self->result->kind;
+
+  return kind->is_delay_review != NULL && kind->is_delay_review (item);
+}
+
+/* Whether @item is never first while @other is open. */
+static gboolean
+must_follow (const Ranking *self, const SafeguardItemParts *item, const SafeguardItemParts *other)
+{
+  const SafeguardKind *kind = self->plan->result->kind;
+  const char *const *ids
+      = kind->list_earlier_steps != NULL ? kind->list_earlier_steps (item) : NULL;
+
+  return ids != NULL && g_strv_contains (ids, other->id);
+}
+
+static int
+compare_urgency (const Rank *one_rank, const Rank *other_rank)
+{
+  const SafeguardItemParts *one = one_rank->parts, *other = other_rank->parts;
   int by_advice = compare_numbers (one->advice_place, other->advice_place);
   int by_date = compare_dates (one, other);
 
   if (is_for_today (one) != is_for_today (other))
     return is_for_today (other) - is_for_today (one);
-  if (one->is_delay != other->is_delay)
-    return one->is_delay - other->is_delay;
+  if (one_rank->is_delay_review != other_rank->is_delay_review)
+    return one_rank->is_delay_review - other_rank->is_delay_review;
   if (one->urgency != other->urgency)
     return (int)other->urgency - (int)one->urgency;
   if (one->is_postponed != other->is_postponed)
@@ -181,7 +202,7 @@ compare_ranks (const Rank *one, const Rank *other)
   int order = one->when == WHEN_DATED ? compare_dates (one->parts, other->parts) : 0;
 
   if (order == 0)
-    order = compare_urgency (one->parts, other->parts);
+    order = compare_urgency (one, other);
 
   return order != 0 ? order : (int)one->position - (int)other->position;
 }
@@ -252,7 +273,7 @@ find_most_urgent (const Ranking *self)
           || (self->first->when == WHEN_PRECAUTION && is_side_advice (rank)))
         continue;
 
-      int order = best != NULL ? compare_urgency (rank->parts, best->parts) : -1;
+      int order = best != NULL ? compare_urgency (rank, best) : -1;
 
       if (order < 0 || (order == 0 && is_before (rank, best)))
         best = rank;
@@ -344,10 +365,8 @@ find_late_duty (const Ranking *self)
     return NULL;
 
   Rank *duty = find_first (self, is_late_duty);
-  gboolean waits = duty != NULL && duty->parts->follows != NULL
-                   && g_strv_contains (duty->parts->follows, first->id);
 
-  return waits ? NULL : duty;
+  return duty != NULL && must_follow (self, duty->parts, first) ? NULL : duty;
 }
 
 /* These outrank every other key, and a later rule outranks an earlier one. */
@@ -452,7 +471,10 @@ make_rank (const SafeguardPlan *plan, guint position, Part part)
   /* Nobody else has the item yet. */
   SafeguardItemParts *parts = (SafeguardItemParts *)safeguard_checklist_item_peek_parts (item);
 
-  return (Rank){item, parts, part, BAND_TODAY, 0, find_when (plan, parts), position};
+  return (Rank){item,     parts,
+                part,     BAND_TODAY,
+                0,        find_when (plan, parts),
+                position, safeguard_plan_is_delay_review (plan, parts)};
 }
 
 /* Advice must not hide work that is due this week. */
@@ -482,14 +504,7 @@ add_routine_advice (Ranking *self)
       self->ranks[i].part = PART_REST;
 }
 
-/* --- the steps that the first item must follow */
-
-static gboolean
-must_come_before (const Rank *rank, const SafeguardItemParts *goal)
-{
-  return goal->follows != NULL && safeguard_item_parts_is_open (rank->parts)
-         && g_strv_contains (goal->follows, rank->parts->id);
-}
+/* --- all the rules together */
 
 static void
 rank_all (Ranking *self)
@@ -505,7 +520,8 @@ rank_all (Ranking *self)
 
   /* They go before it, in the order of the process, and are just as urgent. */
   for (guint i = self->n_ranks; i-- > 0;)
-    if (must_come_before (&self->ranks[i], goal))
+    if (safeguard_item_parts_is_open (self->ranks[i].parts)
+        && must_follow (self, goal, self->ranks[i].parts))
       {
         give_lead (self, &self->ranks[i], BAND_LEAD);
         self->ranks[i].parts->is_minor = FALSE;

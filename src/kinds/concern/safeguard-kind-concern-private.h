@@ -328,3 +328,9 @@ const SafeguardCaseTask *safeguard_casework_find_open (const SafeguardCasework *
 
 /* The case as a council's returns would have it. (transfer full) (element-type SafeguardCaseRow) */
 GArray *safeguard_strands_list_rows (const SafeguardStrands *self);
+
+/* --- safeguard-kind-concern.c */
+
+/* Whether @item has ended undone, and never had a clock. It is FALSE for another kind of record. */
+gboolean safeguard_concern_item_had_no_clock (const SafeguardResult *result,
+                                              const struct _SafeguardItemParts *item);
