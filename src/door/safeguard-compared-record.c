@@ -129,7 +129,7 @@ judge_side (const Compared *compared,
   if (is_stored (subject.record))
     return safeguard_subject_evaluate_stored (&subject, compared->kind->name, error);
 
-  g_autoptr (SafeguardRuling) ruling = compared->kind->judge == safeguard_judge_concern
+  g_autoptr (SafeguardRuling) ruling = compared->kind->has_local_facts
                                            ? judge_concern (&subject, error)
                                            : compared->kind->judge (&subject, error);
   SafeguardRuling *shown = SAFEGUARD_IS_RESULT (ruling) ? SAFEGUARD_RESULT (ruling)->shown : ruling;
@@ -162,7 +162,7 @@ check_covered (const Compared *compared,
                GPtrArray *const not_covered[2],
                GError **error)
 {
-  if (compared->kind->judge == safeguard_judge_concern)
+  if (compared->kind->has_local_facts)
     return TRUE;
   if (rulings[0] != NULL && rulings[1] != NULL)
     return !share_one (not_covered[0], not_covered[1])
@@ -290,7 +290,6 @@ safeguard_request_compare_record (SafeguardRequest *request,
     return NULL;
   compared.everything = joined->vocabulary;
 
-  return kind->judge == safeguard_judge_concern && !is_stored (record)
-             ? compare_concern (&compared, diff, error)
-             : compare (&compared, diff, error);
+  return kind->has_local_facts && !is_stored (record) ? compare_concern (&compared, diff, error)
+                                                      : compare (&compared, diff, error);
 }

@@ -41,14 +41,17 @@ typedef struct
   /* It is about one child. If the area is unknown or has no rule for it, a request that accepts a
    * fallback gets the national rules. */
   gboolean is_of_child;
-  gboolean is_urgent;   /* its advice may be to act today, so an answer for a past date says so */
-  gboolean spares;      /* unreadable parts can be left out */
-  const char *signs[2]; /* keys that no other kind has */
-  const char *alone;    /* a key that makes the record optional; or NULL */
+  gboolean is_urgent; /* its advice may be to act today, so an answer for a past date says so */
+  gboolean has_local_facts; /* a fact may be known to only one of two policies */
+  gboolean spares;          /* unreadable parts can be left out */
+  const char *signs[2];     /* keys that no other kind has */
+  const char *alone;        /* a key that makes the record optional; or NULL */
   /* The answer's member for a list of such records. NULL if a list is not accepted. */
   const char *register_name;
   /* Writes only the members that the headline needs. If it is NULL, everything is written. */
   void (*write_headline) (SafeguardRuling *ruling, SafeguardJson *builder);
+  /* Removes the parts of a result that a simple file's answer leaves out. May be NULL. */
+  void (*trim) (SafeguardRuling *result);
 } SafeguardRecordKind;
 
 /* The kind with that name, which must exist. */

@@ -73,6 +73,48 @@ find_period (SafeguardRequest *request, const SafeguardNode *record)
   return day;
 }
 
+/* --- what an answer leaves out */
+
+/* Programs rely on "incident" listing only the timescales that can apply. The plan is made first,
+ * because it needs them all. */
+static void
+drop_ruled_out_clocks (SafeguardRuling *result)
+{
+  safeguard_result_peek_plan (SAFEGUARD_RESULT (result));
+
+  g_autoptr (GListModel) all = safeguard_ruling_get_clocks (result);
+  g_autoptr (GListModel) own = safeguard_ruling_get_clocks (safeguard_ruling_peek_shown (result));
+  GPtrArray *kept = g_ptr_array_new ();
+
+  for (guint i = 0; i < g_list_model_get_n_items (all); i++)
+    {
+      SafeguardClock *clock = safeguard_list_peek (all, i);
+
+      if (safeguard_clock_get_state (clock) != SAFEGUARD_CLOCK_STATE_NOT_APPLICABLE
+          || g_ptr_array_find (safeguard_list_peek_all (own), clock, NULL))
+        g_ptr_array_add (kept, g_object_ref (clock));
+    }
+  g_object_unref (result->clocks);
+  result->clocks = safeguard_list_new_take (SAFEGUARD_TYPE_CLOCK, kept);
+}
+
+/* A review's simple file has no facts, so it is only asked about them if a step says to find out.
+ */
+static void
+drop_fact_questions (SafeguardRuling *result)
+{
+  const GPtrArray *items = safeguard_result_peek_plan (SAFEGUARD_RESULT (result))->ranked;
+
+  for (guint i = 0; i < items->len; i++)
+    if (g_strcmp0 (safeguard_checklist_item_get_act (items->pdata[i]), "facts") == 0)
+      return;
+
+  g_autoptr (GListModel) questions
+      = safeguard_ruling_get_questions (safeguard_ruling_peek_shown (result));
+
+  g_set_object (&result->questions, questions);
+}
+
 /* --- the kinds */
 
 #define COMPARE SAFEGUARD_TAKEN_TO_COMPARE
@@ -86,6 +128,7 @@ static const SafeguardRecordKind kinds[] = {
         .keys = safeguard_request_contact_keys,
         .find_day = find_date,
         .judge = safeguard_judge_concern,
+        .has_local_facts = TRUE,
         .write_headline = safeguard_level_ruling_write_headline,
         .no_rule = SAFEGUARD_ERROR_SECTION_ABSENT,
         .has_facts = TRUE,
@@ -128,6 +171,7 @@ static const SafeguardRecordKind kinds[] = {
         .keys = safeguard_request_incident_keys,
         .find_day = safeguard_incident_find_day,
         .judge = safeguard_judge_incident,
+        .trim = drop_ruled_out_clocks,
         .no_rule = SAFEGUARD_ERROR_UNKNOWN_KIND,
         .has_facts = TRUE,
         .is_of_child = TRUE,
@@ -161,6 +205,7 @@ static const SafeguardRecordKind kinds[] = {
         .keys = safeguard_request_matter_keys,
         .find_day = find_beginning,
         .judge = safeguard_judge_review,
+        .trim = drop_fact_questions,
         .no_rule = SAFEGUARD_ERROR_UNKNOWN_KIND,
     },
     {
@@ -481,46 +526,6 @@ evaluate_register (SafeguardRequest *request,
   return TRUE;
 }
 
-/* Programs rely on "incident" listing only the timescales that can apply. The plan is made first,
- * because it needs them all. */
-static void
-drop_ruled_out_clocks (SafeguardRuling *result)
-{
-  safeguard_result_peek_plan (SAFEGUARD_RESULT (result));
-
-  g_autoptr (GListModel) all = safeguard_ruling_get_clocks (result);
-  g_autoptr (GListModel) own = safeguard_ruling_get_clocks (safeguard_ruling_peek_shown (result));
-  GPtrArray *kept = g_ptr_array_new ();
-
-  for (guint i = 0; i < g_list_model_get_n_items (all); i++)
-    {
-      SafeguardClock *clock = safeguard_list_peek (all, i);
-
-      if (safeguard_clock_get_state (clock) != SAFEGUARD_CLOCK_STATE_NOT_APPLICABLE
-          || g_ptr_array_find (safeguard_list_peek_all (own), clock, NULL))
-        g_ptr_array_add (kept, g_object_ref (clock));
-    }
-  g_object_unref (result->clocks);
-  result->clocks = safeguard_list_new_take (SAFEGUARD_TYPE_CLOCK, kept);
-}
-
-/* A review's simple file has no facts, so it is only asked about them if a step says to find out.
- */
-static void
-drop_fact_questions (SafeguardRuling *result)
-{
-  const GPtrArray *items = safeguard_result_peek_plan (SAFEGUARD_RESULT (result))->ranked;
-
-  for (guint i = 0; i < items->len; i++)
-    if (g_strcmp0 (safeguard_checklist_item_get_act (items->pdata[i]), "facts") == 0)
-      return;
-
-  g_autoptr (GListModel) questions
-      = safeguard_ruling_get_questions (safeguard_ruling_peek_shown (result));
-
-  g_set_object (&result->questions, questions);
-}
-
 gboolean
 safeguard_door_judge (SafeguardRequest *request,
                       const SafeguardRecordKind *kind,
@@ -567,10 +572,8 @@ safeguard_door_judge (SafeguardRequest *request,
     safeguard_request_mark_past (request, 0, ruling);
   if (request->newest != NULL)
     safeguard_newest_compare (request->newest, ruling);
-  if (kind->judge == safeguard_judge_incident)
-    drop_ruled_out_clocks (ruling);
-  if (kind->judge == safeguard_judge_review)
-    drop_fact_questions (ruling);
+  if (kind->trim != NULL)
+    kind->trim (ruling);
   if (request->headline && kind->write_headline != NULL)
     kind->write_headline (ruling, builder);
   else if (request->first_screen)
