@@ -21,6 +21,7 @@ import check_linters
 import check_links
 import check_modules
 import check_symbols
+import check_task_fields
 import check_texts
 import check_releases
 import check_wording
@@ -38,6 +39,18 @@ class NationalIds(unittest.TestCase):
             path.write_text(code)
             uses = count_national_ids.count_uses(count_national_ids.read_code(path), {f'"{id}"' for id in ids})
         self.assertEqual(uses, 3)
+
+
+class TaskFields(unittest.TestCase):
+    def test_each_field_counts_however_it_is_declared(self):
+        pair = 'typedef struct\n{\n  int a, b;\n} Pair;\n'
+        for body, n_fields in (('int a; /* one; or two, */ const char *b, *c;', 3),
+                               ('guint a : 1, b : 1;', 2),
+                               ('void (*a) (int b, int c);', 1),
+                               ('Pair a; const Pair *b;', 3),
+                               ('struct { int a; int b; } c;', 2)):
+            structs = check_task_fields.find_structs(f'{pair}typedef struct _Task\n{{\n  {body}\n}} Task;\n')
+            self.assertEqual(check_task_fields.count_fields('Task', structs), n_fields, body)
 
 
 class HiddenData(unittest.TestCase):
