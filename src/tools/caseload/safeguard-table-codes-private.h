@@ -84,6 +84,11 @@ gboolean safeguard_case_rows_read_codes (SafeguardCaseRows *rows,
 /* Reads any codes file in the same folder as the file @path, unless one has been read. */
 gboolean
 safeguard_case_rows_read_codes_beside (SafeguardCaseRows *rows, const char *path, GError **error);
+/* A codes file with the unknown values and every existing answer. (transfer full) */
+char *safeguard_table_codes_draft (const SafeguardTableCodes *self, GHashTable *open);
+
+/* --- safeguard-table-codes-unknown.c */
+
 /* The values that are not known, with the most open cases first. @open has the IDs of the children
  * with open work, or is NULL. (transfer container) */
 GPtrArray *safeguard_table_codes_list_unknown (const SafeguardTableCodes *self, GHashTable *open);
@@ -92,5 +97,5 @@ GPtrArray *safeguard_table_codes_list_unknown (const SafeguardTableCodes *self, 
 char *safeguard_coded_value_locate (const SafeguardCodedValue *self);
 /* Describes one of them, without repeating anything that could be a name. (transfer full) */
 char *safeguard_coded_value_describe (const SafeguardCodedValue *self, GHashTable *open);
-/* A codes file with the unknown values and every existing answer. (transfer full) */
-char *safeguard_table_codes_draft (const SafeguardTableCodes *self, GHashTable *open);
+/* How many of the children in @open have it. @open may be NULL. */
+guint safeguard_coded_value_count_open (const SafeguardCodedValue *self, GHashTable *open);
