@@ -57,6 +57,33 @@ class HeadlineTest(unittest.TestCase):
         self.assertIn('0 overdue', json.loads(done.stdout)['summary']['short'])
 
 
+class TooManyRowsTest(unittest.TestCase):
+    """An assessment that began on 2 June 2025 was due on 4 August."""
+
+    def run_caseload(self, n_visits, completed, *words):
+        folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        tables = {
+            'cin_episodes': 'cine_person_id,cine_referral_id,cine_referral_date,cine_close_date\nbig,1,2025-06-02,\n',
+            'cin_assessments': 'cina_person_id,cina_referral_id,cina_assessment_start_date,cina_assessment_auth_date\n'
+                               f'big,1,2025-06-02,{completed}\nother,2,2025-10-01,2025-10-31\n',
+            'cin_visits': 'cinv_person_id,cinv_cin_visit_date,cinv_cin_visit_seen\n' + 'big,2025-06-03,Y\n' * n_visits}
+        for name, text in tables.items():
+            (folder / f'ssd_{name}.csv').write_text(text, encoding='utf-8')
+        return subprocess.run([os.environ['SAFEGUARD'], 'caseload', *folder.iterdir(), '--year', '2025-10-31', *words],
+                              capture_output=True, check=True, encoding='utf-8-sig').stdout
+
+    def test_the_id_is_named_and_keeps_its_overdue_work(self):
+        for n_visits, states in (1, ['overdue']), (10_001, ['overdue', 'incomplete']):
+            rows = csv.DictReader(self.run_caseload(n_visits, '', '--overdue', '--csv').splitlines())
+            self.assertEqual([row['state'] for row in rows if row['child'] == 'big'], states)
+
+    def test_its_other_work_is_not_known(self):
+        for n_visits, expected in (1, None), (10_001, {'count': 1, 'needs_export_date': False}):
+            answer = json.loads(self.run_caseload(n_visits, '2025-06-20', '--json'))
+            self.assertEqual(answer.get('work_not_known'), expected)
+            self.assertEqual('too many rows' in str(answer['unknown']), expected is not None)
+
+
 class SavedListTest(unittest.TestCase):
     def run_caseload(self, text, *words):
         self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))

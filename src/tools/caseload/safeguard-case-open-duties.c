@@ -19,6 +19,7 @@ typedef struct
   SafeguardCaseload *caseload;
   SafeguardArea *area;
   SafeguardSource source;
+  GHashTable *too_large; /* the set of IDs that the source left out */
   SafeguardDayNumber reach[SAFEGUARD_CASE_DUTY_N];
   guint16 *other_duties; /* see safeguard_case_rows_find_other_duties() */
 } Reader;
@@ -28,6 +29,7 @@ clear_reader (Reader *self)
 {
   g_clear_object (&self->area);
   g_free (self->other_duties);
+  g_hash_table_unref (self->too_large);
   safeguard_source_clear (&self->source);
 }
 
@@ -69,13 +71,22 @@ add_doubt (const Reader *self,
   safeguard_unknown_work_add (self->caseload->unknown_work, child, duty, reason);
 }
 
-/* Adds the child's open tasks to @tasks. */
 static void
+add_too_large (const Reader *self, guint32 child)
+{
+  self->caseload->rows->n_too_large++;
+  safeguard_unknown_work_add (self->caseload->unknown_work, child, SAFEGUARD_CASE_DUTY_N,
+                              SAFEGUARD_UNKNOWN_TOO_LARGE);
+}
+
+/* Adds the child's open tasks to @tasks. Returns FALSE if the record has no result. */
+static gboolean
 evaluate (Reader *self, SafeguardSourceRecord *given, guint32 child, GArray *tasks)
 {
   SafeguardCaseRows *rows = self->caseload->rows;
+  g_autoptr (GError) error = NULL;
   g_autoptr (SafeguardAreaRecord) record
-      = safeguard_source_make_record (&self->source, given, self->area, NULL);
+      = safeguard_source_make_record (&self->source, given, self->area, &error);
   g_autoptr (SafeguardResult) result
       = record != NULL ? safeguard_area_record_evaluate_now (
                              record, safeguard_area_get_now (self->area), G_MAXINT64, NULL)
@@ -88,7 +99,9 @@ evaluate (Reader *self, SafeguardSourceRecord *given, guint32 child, GArray *tas
   static const SafeguardCaseFrame no_dates;
 
   /* An error could quote the rows, so the child's work is only counted as not known. */
-  if (result == NULL)
+  if (g_error_matches (error, SAFEGUARD_ERROR, SAFEGUARD_ERROR_TOO_LARGE))
+    add_too_large (self, child);
+  else if (result == NULL)
     add_doubt (self, child, SAFEGUARD_CASE_DUTY_N, SAFEGUARD_UNKNOWN_RECORD);
   else
     safeguard_case_list_open_duties (
@@ -97,6 +110,24 @@ evaluate (Reader *self, SafeguardSourceRecord *given, guint32 child, GArray *tas
   if (self->caseload->reader == NULL)
     safeguard_case_rows_take_holder (rows, given->id, &no_dates, given->team,
                                      given->worker != NULL ? given->worker : "");
+
+  return result != NULL;
+}
+
+/* Adds the child's open tasks to @tasks. Returns FALSE if they are not known. */
+static gboolean
+find_tasks (Reader *self, guint32 child, GArray *tasks)
+{
+  const char *id = self->caseload->rows->ids->pdata[child];
+  SafeguardSourceRecord *given = g_hash_table_lookup (self->source.by_id, id);
+
+  if (self->other_duties != NULL && self->other_duties[child] == G_MAXUINT16)
+    return TRUE;
+  if (!g_hash_table_contains (self->too_large, id))
+    return given == NULL || evaluate (self, given, child, tasks);
+  add_too_large (self, child);
+
+  return FALSE;
 }
 
 /* Gives @duty the dates of a task of its kind, which it removes. Returns FALSE if there is none. */
@@ -140,12 +171,13 @@ remove_unchecked (const Reader *self, GArray *tasks)
     }
 }
 
-/* Whether an open @duty, which was worked out for the measures, is still listed. */
+/* Whether an open @duty, which was worked out for the measures, is still listed. @tasks is
+ * NULL if there is no record to show that it has ended. */
 static gboolean
 keep_duty (const Reader *self, GArray *tasks, SafeguardCaseDuty *duty)
 {
   if (uses_record (self, duty->child, duty->limit))
-    return take_task (tasks, duty);
+    return tasks == NULL || take_task (tasks, duty);
   if (self->other_duties != NULL)
     return TRUE;
   /* The table that would show it is absent or empty. */
@@ -167,19 +199,18 @@ replace_duties (Reader *self)
 
   for (guint32 child = 0; child < rows->ids->len; child++)
     {
-      SafeguardSourceRecord *given
-          = g_hash_table_lookup (self->source.by_id, rows->ids->pdata[child]);
-
       g_array_set_size (tasks, 0);
-      if (given != NULL && (self->other_duties == NULL || self->other_duties[child] != G_MAXUINT16))
-        evaluate (self, given, child, tasks);
+
+      gboolean is_known = find_tasks (self, child, tasks);
+
       remove_unchecked (self, tasks);
       for (; next < before->len && g_array_index (before, SafeguardCaseDuty, next).child == child;
            next++)
         {
           SafeguardCaseDuty duty = g_array_index (before, SafeguardCaseDuty, next);
 
-          if (!safeguard_case_duty_is_open (&duty) || keep_duty (self, tasks, &duty))
+          if (!safeguard_case_duty_is_open (&duty)
+              || keep_duty (self, is_known ? tasks : NULL, &duty))
             g_array_append_val (after, duty);
         }
       g_array_append_vals (after, tasks->data, tasks->len);
@@ -209,14 +240,14 @@ safeguard_caseload_take_open_duties (SafeguardCaseload *self,
   if (opened == NULL)
     return FALSE;
 
-  g_auto (Reader) reader
-      = {self, opened, .other_duties = safeguard_case_rows_find_other_duties (self->rows)};
+  g_auto (Reader) reader = {self, opened, .too_large = g_hash_table_new (g_str_hash, g_str_equal),
+                            .other_duties = safeguard_case_rows_find_other_duties (self->rows)};
   SafeguardCaseRows then = *self->rows;
 
   safeguard_source_init (&reader.source, SAFEGUARD_DATES_NOT_KNOWN);
   reader.source.live_from = then.today = self->year.to;
   then.history = safeguard_case_history_copy_until (self->rows->history, self->year.to);
-  safeguard_export_map_open_cases (&then, &reader.source);
+  safeguard_export_map_open_cases (&then, reader.too_large, &reader.source);
   safeguard_case_history_free (then.history);
   safeguard_case_rows_find_reach (self->rows, self->year.to, self->rows->is_undated, reader.reach);
   /* The tables may be older than a return that no longer has the child. */

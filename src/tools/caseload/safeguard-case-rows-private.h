@@ -71,6 +71,7 @@ struct _SafeguardCaseRows
   gboolean is_sync;                        /* the files are read only for their history */
   gboolean has_mixed_dates; /* some tables have the day first, and others the month */
   guint n_doubted;          /* open tasks whose status the dataset cannot show */
+  guint n_too_large;        /* IDs that have too many rows for a record */
   SafeguardNotUsed *not_used;
   guint n_other_files;      /* in folders */
   char *lost_zeros;         /* a sentence about IDs that may have lost them, or NULL */

@@ -11,6 +11,7 @@ typedef enum
   SAFEGUARD_UNKNOWN_LOST,        /* it was open in an earlier file, and is not in a later one */
   SAFEGUARD_UNKNOWN_DOUBTED,     /* it depends on a code or an earlier date */
   SAFEGUARD_UNKNOWN_RECORD,      /* a record has tasks that cannot be checked */
+  SAFEGUARD_UNKNOWN_TOO_LARGE,   /* the ID has too many rows for a record */
 } SafeguardUnknownReason;
 
 typedef struct

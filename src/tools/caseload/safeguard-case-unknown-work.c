@@ -46,6 +46,8 @@ safeguard_unknown_work_describe (const SafeguardUnknownWork *self)
       [SAFEGUARD_UNKNOWN_LOST] = "it was open in an earlier file, but is not in the later ones",
       [SAFEGUARD_UNKNOWN_DOUBTED] = "a code or an earlier date is not known",
       [SAFEGUARD_UNKNOWN_RECORD] = "the child's record has tasks that could not be checked",
+      [SAFEGUARD_UNKNOWN_TOO_LARGE]
+      = "this ID has too many rows to check, and may be a placeholder",
   };
 
   return g_strdup_printf (

@@ -636,6 +636,11 @@ safeguard_caseload_list_unknown (const SafeguardCaseload *self)
         g_strdup_printf (
             "the status of %u %s that may be due, because a code or an earlier date is not known",
             self->rows->n_doubted, self->rows->n_doubted == 1 ? "duty" : "duties"));
+  if (self->rows->n_too_large > 0)
+    g_ptr_array_add (unknown,
+                     g_strdup_printf ("the open duties of %u child %s with too many rows to check",
+                                      self->rows->n_too_large,
+                                      self->rows->n_too_large == 1 ? "ID" : "IDs"));
   if (self->rows->n_lost > 0)
     g_ptr_array_add (unknown,
                      g_strdup_printf ("the outcome for %u %s found only in an earlier return",
@@ -679,8 +684,9 @@ safeguard_caseload_count_unknown_work (const SafeguardCaseload *self)
 
   /* The other gaps are about work that has ended, or about a measure. */
   return count_uncovered (rows) + rows->n_lost + rows->n_partly_lost + (guint)rows->n_left_out
-         + rows->n_doubted + rows->n_unread_starts + rows->n_gaps[SAFEGUARD_CASE_GAP_ASSESSMENT]
-         + rows->n_gaps[SAFEGUARD_CASE_GAP_REFERRAL] + rows->n_gaps[SAFEGUARD_CASE_GAP_PLAN_STATUS]
+         + rows->n_doubted + rows->n_too_large + rows->n_unread_starts
+         + rows->n_gaps[SAFEGUARD_CASE_GAP_ASSESSMENT] + rows->n_gaps[SAFEGUARD_CASE_GAP_REFERRAL]
+         + rows->n_gaps[SAFEGUARD_CASE_GAP_PLAN_STATUS]
          + (rows->concerns != NULL ? rows->concerns->n_unknown : 0);
 }
 
@@ -809,7 +815,7 @@ begin_period (SafeguardCaseload *reader, const SafeguardCaseOptions *said, GErro
   self->reader = g_object_ref (reader);
   /* Evaluating writes this period's counts of unknown work to the rows, so copy them. */
   self->rows = g_memdup2 (reader->rows, sizeof *reader->rows);
-  self->rows->n_doubted = 0;
+  self->rows->n_doubted = self->rows->n_too_large = 0;
 
   return settle (self, said, error) ? g_steal_pointer (&self) : NULL;
 }

@@ -6,9 +6,11 @@
 #include "night/safeguard-night-private.h"
 #include "safeguard-case-rows-private.h"
 
-/* Gives @source a record for each child in the dataset who has open work. It changes the history.
- */
-void safeguard_export_map_open_cases (SafeguardCaseRows *rows, SafeguardSource *source);
+/* Gives @source a record for each child in the dataset who has open work. An ID that has too
+ * many rows goes in the set @too_large instead. It changes the history. */
+void safeguard_export_map_open_cases (SafeguardCaseRows *rows,
+                                      GHashTable *too_large,
+                                      SafeguardSource *source);
 /* As safeguard_folder_sync(), but it chooses the reader. A folder of tables can only make concerns.
  */
 gboolean
