@@ -15,6 +15,10 @@
 #include "safeguard-words-prose-private.h"
 
 #define TEXT "text"
+/* If a sign of harm is only a guess, this field names the facts whose answers could not be read,
+ * with spaces between them. The name of an unknown fact is not stored, as it could be any text. */
+#define GUESSED_FOR "x-guessed-for"
+#define UNKNOWN_FACT "?"
 
 /* What a rejected row says that its last accepted version did not. */
 typedef struct
@@ -25,6 +29,8 @@ typedef struct
   const SafeguardFields *form; /* of `facts`; or NULL */
   SafeguardEvent *old;         /* that version; or NULL */
   GPtrArray *facts;            /* the names of those that count as "yes" */
+  GPtrArray *unread;           /* the names of those whose answers cannot be read */
+  gboolean is_guess;           /* the sign of harm among @facts is only there for @unread */
   gboolean has_death;
   gboolean has_doubt;     /* a value that cannot be counted may report harm */
   const char *text;       /* the most serious one; or NULL */
@@ -67,18 +73,66 @@ find_date (const SafeguardSync *sync, const SafeguardSyncRow *row, gboolean may_
 
 /* --- a "yes" that only a rejected row had */
 
-/* Whether @value, which answers @fact, may be the correction of an answer that could not be read.
- * A "yes" that already counted is not, and nor is an unrelated "no". */
-static gboolean
-settles_guess (const SafeguardSyncRow *row, const SafeguardField *fact, const SafeguardNode *value)
+/* The row's answer to @fact, or NULL. */
+static const SafeguardNode *
+find_answer (const SafeguardSyncRow *row, const SafeguardFields *form, const SafeguardField *fact)
 {
-  const char *field = safeguard_sync_row_peek_mark (row)->field;
-  g_autofree char *rejected = field != NULL ? safeguard_name_to_id (field) : NULL;
+  SAFEGUARD_NODE_FOREACH (value, row->fields)
+    {
+      g_autofree char *name = safeguard_name_to_id (value->key);
 
-  return g_strcmp0 (rejected, fact->name) == 0
-         || (read_answer (value) == 1
-             && read_answer (safeguard_event_peek_field (row->logged->version, fact->name)) != 1
-             && !safeguard_node_list_has (get_rule ("may-end-work"), fact->name));
+      if (safeguard_fields_find (form, name) == fact)
+        return value;
+    }
+
+  return NULL;
+}
+
+/* How many facts have become "yes", apart from those that are @listed. Each may be the correction
+ * of a misspelt name. */
+static guint
+count_new_facts (const SafeguardSyncRow *row, const SafeguardFields *form, GStrv listed)
+{
+  guint n = 0;
+
+  SAFEGUARD_NODE_FOREACH (value, row->fields)
+    {
+      g_autofree char *name = safeguard_name_to_id (value->key);
+      const SafeguardField *fact = safeguard_fields_find (form, name);
+
+      n += fact != NULL && fact->type == SAFEGUARD_FIELD_ANSWER && read_answer (value) == 1
+           && read_answer (safeguard_event_peek_field (row->logged->version, fact->name)) != 1
+           && !safeguard_node_list_has (get_rule ("may-end-work"), fact->name)
+           && !g_strv_contains ((const char *const *)listed, fact->name);
+    }
+
+  return n;
+}
+
+/* Whether the stored sign of harm was only a guess, and the row now has every answer that it was
+ * guessed for. */
+static gboolean
+settles_guess (const SafeguardSyncRow *row, const SafeguardFields *form)
+{
+  const char *guessed_for = safeguard_event_peek_particular (row->logged->version, GUESSED_FOR);
+
+  if (guessed_for == NULL)
+    return FALSE;
+
+  g_auto (GStrv) names = g_strsplit (guessed_for, " ", -1);
+  guint n_unknown = 0;
+
+  for (char **name = names; *name != NULL; name++)
+    {
+      const SafeguardField *fact = safeguard_fields_find (form, *name);
+
+      if (fact == NULL)
+        n_unknown++;
+      else if (find_answer (row, form, fact) == NULL)
+        return FALSE;
+    }
+
+  return count_new_facts (row, form, names) >= n_unknown;
 }
 
 gboolean
@@ -90,27 +144,10 @@ safeguard_sync_is_blanked_fact (const SafeguardSync *self,
       = safeguard_row_types_find (&self->types, SAFEGUARD_EVENT_FACTS)->fields;
   const SafeguardField *fact = form != NULL ? safeguard_fields_find (form, old->key) : NULL;
 
-  if (fact == NULL || fact->type != SAFEGUARD_FIELD_ANSWER || read_answer (old) != 1
-      || safeguard_sync_row_is_erased (row, old->key))
-    return FALSE;
-
-  /* This fact may have been stored in place of any answer that could not be read. */
-  gboolean is_guess = g_str_equal (old->key, get_rule ("unread-answer")->text)
-                      && (row->logged->accepted == NULL
-                          || safeguard_event_peek_field (row->logged->accepted, old->key) == NULL);
-
-  SAFEGUARD_NODE_FOREACH (value, row->fields)
-    {
-      g_autofree char *name = safeguard_name_to_id (value->key);
-      const SafeguardField *given = safeguard_fields_find (form, name);
-
-      if (given == fact
-          || (is_guess && given != NULL && given->type == SAFEGUARD_FIELD_ANSWER
-              && settles_guess (row, given, value)))
-        return FALSE;
-    }
-
-  return TRUE;
+  return fact != NULL && fact->type == SAFEGUARD_FIELD_ANSWER && read_answer (old) == 1
+         && !safeguard_sync_row_is_erased (row, old->key) && find_answer (row, form, fact) == NULL
+         && !(g_str_equal (old->key, get_rule ("unread-answer")->text)
+              && settles_guess (row, form));
 }
 
 SafeguardEvent *
@@ -170,7 +207,7 @@ read_fact (News *self, const SafeguardNode *value)
 
   if (!safeguard_flag_read (value->text, &answer)
       && !safeguard_cell_read_yes (value->text, &answer))
-    add_fact (self, get_rule ("unread-answer")->text);
+    g_ptr_array_add (self->unread, (gpointer)find_fact (self, value->key)->name);
   else if (answer == 1)
     add_fact (self, value->key);
 }
@@ -221,7 +258,7 @@ read_value (News *self, const SafeguardNode *value)
       self->has_doubt |= is_stray && find_fact (self, value->text) != NULL;
     }
   else if (is_stray && is_facts && self->form != NULL)
-    add_fact (self, get_rule ("unread-answer")->text);
+    g_ptr_array_add (self->unread, UNKNOWN_FACT);
   else
     self->has_doubt |= is_stray && self->old == NULL;
 }
@@ -239,6 +276,12 @@ write_facts (const News *self, SafeguardJson *json)
 {
   for (guint i = 0; i < self->facts->len; i++)
     safeguard_json_add_text (json, self->facts->pdata[i], "yes");
+  if (self->is_guess)
+    {
+      g_autofree char *names = g_strjoinv (" ", (char **)self->unread->pdata);
+
+      safeguard_json_add_text (json, GUESSED_FOR, names);
+    }
   if (!adds_to_old (self))
     return;
   SAFEGUARD_NODE_FOREACH (value, safeguard_event_peek_payload (self->old, NULL))
@@ -318,13 +361,24 @@ is_new_report (const News *self)
                                   ->id));
 }
 
+/* Call this last. A sign of harm that is there for any other reason is not a guess. */
+static void
+add_guess (News *self)
+{
+  guint n = self->facts->len;
+
+  if (self->unread->len > 0)
+    add_fact (self, get_rule ("unread-answer")->text);
+  self->is_guess = self->facts->len > n;
+}
+
 /* A row has only one event. So a type that is a sign joins any other facts, and text about harm
  * becomes a fact too. (transfer full) (nullable) */
 static SafeguardEvent *
 make_event (News *self)
 {
   gboolean is_report = is_new_report (self), has_text = self->reading >= SAFEGUARD_PROSE_HARM;
-  gboolean is_alone = self->facts->len == 0 && !adds_to_old (self);
+  gboolean is_alone = self->facts->len + self->unread->len == 0 && !adds_to_old (self);
   SafeguardEvent *event = NULL;
 
   if (is_report)
@@ -333,8 +387,9 @@ make_event (News *self)
     add_fact (self, self->own_type->id);
   if (is_report && is_alone && !has_text && !self->has_death)
     event = try_type (self, self->own_type->id);
-  if (has_text && (self->facts->len > 0 || adds_to_old (self)))
+  if (has_text && (self->facts->len + self->unread->len > 0 || adds_to_old (self)))
     add_fact (self, get_rule ("unread-answer")->text);
+  add_guess (self);
   if (event == NULL && self->facts->len > 0)
     event = try_type (self, SAFEGUARD_EVENT_FACTS);
   if (event == NULL && self->text != NULL)
@@ -349,12 +404,14 @@ read_news (const SafeguardSync *sync, const SafeguardSyncRow *row)
 {
   SafeguardStandIn *stand_in = row->stand_in;
   g_autoptr (GPtrArray) facts = g_ptr_array_new ();
+  g_autoptr (GPtrArray) unread = g_ptr_array_new_null_terminated (0, NULL, TRUE);
   News self = {.sync = sync,
                .row = row,
                .own_type = safeguard_row_types_find (&sync->types, stand_in->own.type),
                .form = safeguard_row_types_find (&sync->types, SAFEGUARD_EVENT_FACTS)->fields,
                .old = stand_in->earlier,
                .facts = facts,
+               .unread = unread,
                .at = find_date (sync, row, row->is_unchanged)};
 
   SAFEGUARD_NODE_FOREACH (value, row->fields)

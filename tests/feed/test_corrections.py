@@ -4,7 +4,7 @@ import datetime
 import random
 import unittest
 
-from feeding import CLOSED, PLAN, Feed, abuse, accepted, area, child, list_open, name, rows
+from feeding import CLOSED, PLAN, TOLD, Feed, abuse, accepted, area, child, list_open, name, rows
 
 NOT_HELD = ['step-done', 'strategy-discussion', 'report-decided']
 HISTORIES = (PLAN, f'{CLOSED} ; 280 immediate-danger', abuse(40), f'{accepted(200)} ; 150 facts sexual-abuse',
@@ -82,9 +82,25 @@ class Corrections(unittest.TestCase):
                                  ({'r9'}, Feed(PLAN, f'1 facts signs-of-harm {other}').work))
                 self.assertEqual(feed.send(*corrected, accept=['r9']).work, Feed(*corrected).work)
 
+    def test_answering_the_rejected_field_settles_nothing_else_that_was_blanked(self):
+        for rejected, corrected in (('signs-of-harm neglect=perhaps-so', 'neglect=no'),
+                                    ('signs-of-harm age=old', 'young-carer'),
+                                    ('abuse=perhaps-so neglect=perhaps-so', 'abuse=no'),
+                                    ('abuse=perhaps-so neglect=perhaps-so', 'neglect=no'),
+                                    ('neglekt abuse=perhaps-so', 'abuse=no'),
+                                    (f'neglect=perhaps-so comment={TOLD}', 'neglect=no')):
+            with self.subTest(rejected=rejected, corrected=corrected):
+                nights = PLAN, f'1 facts {corrected}'
+                feed = Feed(PLAN, f'1 facts {rejected}').send(*nights).send(*nights)
+                self.assertEqual((feed.having('blanked'), 'decide-on-harm' in feed.pressing), ({'r9'}, True))
+                self.assertEqual(feed.send(*nights, accept=['r9']).work, Feed(*nights).work)
+
     def test_a_rejected_row_that_is_answered_or_split_needs_nobody(self):
         for rejected, corrected in (('facts immediate-danger age=old', 'facts immediate-danger=no'),
                                     ('facts neglect=perhaps-so', 'facts neglect=no'),
+                                    ('facts abuse=perhaps-so neglect=perhaps-so', 'facts abuse=no neglect=no'),
+                                    ('facts signs-of-harm neglect=perhaps-so', 'facts signs-of-harm=no neglect=no'),
+                                    ('facts yung-carer', 'facts young-carer'),
                                     ('child-seen immediate-danger', 'child-seen ; 1 facts immediate-danger')):
             with self.subTest(corrected):
                 feed = Feed(PLAN, f'1 {rejected}').send(PLAN, f'1 {corrected}')
