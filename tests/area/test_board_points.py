@@ -217,6 +217,42 @@ class UndatedEnds(unittest.TestCase):
             self.assertRegex(year['summary']['headline'], '^No actions are overdue')
 
 
+class UndatedSteps(unittest.TestCase):
+    """The incident became known on 1 June. A notification on 2 June makes its rapid review due on 23 June."""
+    INCIDENT = 'Ref,Date known,Date notified,Rapid review sent,Decision\nSI1,01/06/2026,{},{},No further review\n'
+    DISPUTE = 'Ref,Raised,Raised by,With,Status,Date resolved\nD1,01/06/2026,Police,Health,Resolved,{}\n'
+
+    def write(self, name, text):
+        folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (folder / 'actions.csv').write_text('Ref,Action,Owner,Raised,Due,Status\n'
+                                            'A1,Book a room,Police,01/05/2026,01/05/2027,Open\n')
+        (folder / f'{name}.csv').write_text(text)
+        return str(folder)
+
+    def test_neither_the_year_nor_a_board_paper_clears_an_earlier_date(self):
+        for topic, text, name in (('incidents', self.INCIDENT.format('02/06/2026', 'Done'), 'rapid review of SI1'),
+                                  ('incidents', self.INCIDENT.format('Yes', 'Done'), 'notification of SI1'),
+                                  ('disputes', self.DISPUTE.format(''), 'dispute D1')):
+            with self.subTest(name):
+                folder = self.write(topic, text)
+                year = AREA.year(folder, on='2026-12-31').answer
+                self.assertRegex(year['overview']['headline'], 'not known')
+                self.assertIn(name, str(year['overview']['caveats']))
+                self.assertIn(name, str(year['summary']))
+                self.assertIn(topic, topics(folder, status='not-known'))
+
+    def test_today_a_date_or_a_later_due_date_is_clear(self):
+        for topic, text, on in (('incidents', self.INCIDENT.format('02/06/2026', 'Done'), '2027-01-08'),
+                                ('incidents', self.INCIDENT.format('02/06/2026', 'Done'), '2026-06-23'),
+                                ('incidents', self.INCIDENT.format('02/06/2026', '22/06/2026'), '2026-12-31'),
+                                ('incidents', self.INCIDENT.format('Yes', '22/06/2026'), '2026-12-31'),
+                                ('disputes', self.DISPUTE.format(''), '2027-01-08'),
+                                ('disputes', self.DISPUTE.format('02/06/2026'), '2026-12-31')):
+            with self.subTest(text=text, on=on):
+                overview = AREA.year(self.write(topic, text), on=on).answer['overview']
+                self.assertEqual((overview['headline'], overview['caveats']), ('Nothing in these files is overdue', []))
+
+
 class OtherWork(unittest.TestCase):
     def test_an_overdue_step_is_named_in_the_packs_words(self):
         risk = AREA.create('risk', NAME)

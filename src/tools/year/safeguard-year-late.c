@@ -254,6 +254,7 @@ safeguard_year_add_undated_ends (const SafeguardYearAsked *asked, GPtrArray *lin
   g_autoptr (GPtrArray) actions = safeguard_year_select_undated_ends (asked);
   g_autoptr (GPtrArray) names = g_ptr_array_new_with_free_func (g_free);
 
+  safeguard_year_name_undated_steps (asked, names);
   for (guint i = 0; i < actions->len; i++)
     {
       const SafeguardYearAction *action = actions->pdata[i];

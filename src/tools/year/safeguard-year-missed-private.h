@@ -20,6 +20,7 @@ typedef struct
   SafeguardDayNumber due, done;
   const char *ref; /* may be NULL */
   const SafeguardCellPlace *at;
+  gboolean is_undated; /* it was done, but the row does not say when */
 } SafeguardYearMissed;
 
 /* Such as "rapid review". */
@@ -45,5 +46,8 @@ GArray *safeguard_year_find_overdue_rows (const SafeguardYearAsked *asked);
 /* Whether the audit or its report was due before the date, and was finished on an unknown date. */
 gboolean safeguard_year_audit_may_have_been_late (const SafeguardYearAsked *asked,
                                                   const SafeguardYearAudit *audit);
+/* Adds the names of the steps that ended on an unknown date, and so may have been overdue on a past
+ * date. */
+void safeguard_year_name_undated_steps (const SafeguardYearAsked *asked, GPtrArray *names);
 /* Adds a sentence about the steps of incidents that were done late since 1 April. */
 void safeguard_year_report_done_late (const SafeguardYearAsked *asked, GPtrArray *lines);

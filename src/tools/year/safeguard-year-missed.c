@@ -45,15 +45,22 @@ may_be_done_since (const SafeguardYearIncident *incident,
   return done[step] == SAFEGUARD_SOME_DAY;
 }
 
+static gboolean
+has_undated_step (const SafeguardYearIncident *incident, SafeguardDayNumber first)
+{
+  for (SafeguardTimedStep step = 0; step < SAFEGUARD_TIMED_DISPUTE; step++)
+    if (may_be_done_since (incident, step, first))
+      return TRUE;
+
+  return FALSE;
+}
+
 /* Whether the row shows that every step was done before @first. */
 static gboolean
 was_finished_before (const SafeguardYearIncident *incident, SafeguardDayNumber first)
 {
-  for (SafeguardTimedStep step = 0; step < SAFEGUARD_TIMED_DISPUTE; step++)
-    if (may_be_done_since (incident, step, first))
-      return FALSE;
-
-  return safeguard_year_incident_is_finished (incident, first - 1);
+  return !has_undated_step (incident, first)
+         && safeguard_year_incident_is_finished (incident, first - 1);
 }
 
 static void
@@ -71,10 +78,11 @@ add_incident (const SafeguardYearAsked *asked,
 
   for (SafeguardTimedStep step = 0; step < G_N_ELEMENTS (steps); step++)
     {
-      steps[step]->may_be_overdue
-          |= steps[step]->due <= asked->on && may_be_done_since (incident, step, first);
-      add_if_missed (all, (SafeguardYearMissed){step, .ref = incident->ref, .at = &incident->at},
-                     steps[step], first);
+      SafeguardYearMissed one = {step, .ref = incident->ref, .at = &incident->at,
+                                 .is_undated = may_be_done_since (incident, step, first)};
+
+      steps[step]->may_be_overdue |= steps[step]->due <= asked->on && one.is_undated;
+      add_if_missed (all, one, steps[step], first);
     }
   g_free (judged.note);
 }
@@ -102,9 +110,11 @@ add_dispute (const SafeguardYearAsked *asked,
         || (judged.settling.due != 0 && judged.settling.done > judged.settling.due);
 
   /* The row gives the dates of the stage that was late. */
-  add_if_missed (
-      all, (SafeguardYearMissed){SAFEGUARD_TIMED_DISPUTE, .ref = dispute->ref, .at = &dispute->at},
-      !is_late_now && earlier.done >= first ? &earlier : &judged.settling, first);
+  add_if_missed (all,
+                 (SafeguardYearMissed){SAFEGUARD_TIMED_DISPUTE, .ref = dispute->ref,
+                                       .at = &dispute->at,
+                                       .is_undated = dispute->settled == SAFEGUARD_SOME_DAY},
+                 !is_late_now && earlier.done >= first ? &earlier : &judged.settling, first);
   g_free (judged.stage);
   g_free (judged.note);
 }
@@ -142,4 +152,44 @@ safeguard_year_report_done_late (const SafeguardYearAsked *asked, GPtrArray *lin
                        g_strdup_printf ("%s of %s", safeguard_timed_step_get_name (one->step),
                                         safeguard_year_name (one->ref, "an incident")));
   safeguard_year_report_some (lines, "Done late since 1 April", texts);
+}
+
+/* The missed steps of the rows in which one may have been done after the date. (transfer full) */
+static GArray *
+find_undated_steps (const SafeguardYearAsked *asked)
+{
+  GArray *all = g_array_new (FALSE, FALSE, sizeof (SafeguardYearMissed));
+  SafeguardDayNumber next = asked->on + 1;
+
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearIncident, one, asked->records->incidents)
+    if (safeguard_year_asks_for_incidents (asked) && has_undated_step (one, next))
+      add_incident (asked, one, next, all);
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearDispute, one, asked->records->disputes)
+    if (one->settled == SAFEGUARD_SOME_DAY && safeguard_year_asks_for_dispute (asked, one))
+      add_dispute (asked, one, next, all);
+
+  return all;
+}
+
+void
+safeguard_year_name_undated_steps (const SafeguardYearAsked *asked, GPtrArray *names)
+{
+  if (!safeguard_year_may_have_been_open (SAFEGUARD_SOME_DAY, asked->on, asked->today))
+    return;
+
+  g_autoptr (GArray) missed = find_undated_steps (asked);
+
+  SAFEGUARD_ARRAY_FOREACH (SafeguardYearMissed, one, missed)
+    {
+      if (!one->is_undated || one->due >= asked->on)
+        continue;
+
+      const char *step = safeguard_timed_step_get_name (one->step);
+
+      g_ptr_array_add (
+          names,
+          one->step == SAFEGUARD_TIMED_DISPUTE
+              ? g_strjoin (" ", step, one->ref, NULL)
+              : g_strdup_printf ("%s of %s", step, safeguard_year_name (one->ref, "an incident")));
+    }
 }
