@@ -189,7 +189,7 @@ safeguard_next_step_class_init (SafeguardNextStepClass *klass)
   /**
    * SafeguardNextStep:checklist-ids:
    *
-   * The ids of all the open items that the step can record, most urgent first.
+   * The ids of all the open or awaited items that the step can record, most urgent first.
    *
    * Since: 1.7
    */
@@ -581,8 +581,11 @@ safeguard_next_step_get_checklist_id (SafeguardNextStep *self)
  * safeguard_next_step_get_checklist_ids:
  * @self: a step
  *
- * Gets every open [class@ChecklistItem] whose outcome the step can record, most urgent first. Tasks
- * that take the same event share one step, such as the returns from several agencies.
+ * Gets every open or awaited [class@ChecklistItem] whose outcome the step can record, most urgent
+ * first. Tasks that take the same event share one step, such as the returns from several agencies.
+ *
+ * An awaited item is social care's work in another agency's record. Its state is
+ * %SAFEGUARD_ITEM_STATE_LATER, and [method@NextStep.get_checklist_id] never returns it.
  *
  * Returns: (transfer none) (array zero-terminated=1): the items' ids. The list can be empty
  *

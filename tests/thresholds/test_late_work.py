@@ -42,6 +42,11 @@ class ConferenceTest(unittest.TestCase):
                 self.assertEqual(found[CHASE].urgency if CHASE in found else None, urgency)
                 self.assertIn('10 Jun 2026', str(record.evaluate(f'2026-{day}').summary))
 
+    def test_a_next_step_lists_it_but_not_as_its_open_task(self):
+        steps = keep(*PLAN).evaluate('2026-06-11').next_steps
+        self.assertEqual([step.act for step in steps if REVIEW in step.checklist_ids], [f'{REVIEW}-held'])
+        self.assertNotIn(REVIEW, [step.checklist_id for step in steps])
+
     def test_asking_calms_it_for_a_week(self):
         for act, fields in (('step-done', {'step': CHASE}), ('step-done', {'step': REVIEW}),
                             ('step-booked', {'step': CHASE, 'for': '2027-07-10'})):
