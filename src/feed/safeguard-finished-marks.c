@@ -30,22 +30,19 @@ enum
   N_VALUES,
 };
 
-static constexpr gsize DIGEST_LENGTH = 32;
-
 struct _SafeguardFinishedMarks
 {
   GHashTable *by_name;
   GPtrArray *texts; /* that the marks point into */
 };
 
+/* A digest only has to show a change, and MD5 takes a third of the time of SHA-256. Two texts with
+ * one digest must both be written for the purpose, so that could hide only its author's own edit.
+ */
 char *
 safeguard_finished_make_digest (const char *text, gsize length)
 {
-  char *digest = g_compute_checksum_for_data (G_CHECKSUM_SHA256, (const guchar *)text, length);
-
-  digest[DIGEST_LENGTH] = '\0';
-
-  return digest;
+  return g_compute_checksum_for_data (G_CHECKSUM_MD5, (const guchar *)text, length);
 }
 
 char *

@@ -26,7 +26,7 @@ FINISHED = [f'done-{number:02}' for number in range(12)]
 
 
 def digest(content):
-    return hashlib.sha256(content).hexdigest()[:32]
+    return hashlib.md5(content).hexdigest()
 
 
 def read_ids(text):
