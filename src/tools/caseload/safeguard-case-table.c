@@ -182,20 +182,49 @@ find_names (Columns *self, const SafeguardExtract *extract)
   return TRUE;
 }
 
+/* Returns -1 if no row has the headings of any known table. */
+static int
+find_any_headings (const SafeguardExtract *extract)
+{
+  SafeguardDatasetKind table;
+  int place = safeguard_dataset_find_headings (extract, &table);
+
+  if (place >= 0)
+    return place;
+
+  Columns columns = {.fields = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseField))};
+  const char *kind;
+
+  place = find_names (&columns, extract)
+              ? (int)columns.place
+              : safeguard_case_unsupported_find_headings (extract, &kind);
+  columns_clear (&columns);
+
+  return place;
+}
+
+static gboolean
+has_wider_row (const SafeguardExtract *extract, guint n_fields)
+{
+  for (guint i = 0; i < safeguard_extract_get_n_rows (extract); i++)
+    if (safeguard_extract_get_row (extract, i)->n_fields > n_fields)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* @data is the most columns so far. A search that finds no headings is slow, so there is none for a
+ * delimiter that cannot give more. */
 static guint
 count_columns (const SafeguardExtract *extract, gpointer data)
 {
-  Columns columns = {.fields = g_array_new (FALSE, FALSE, sizeof (SafeguardCaseField))};
-  guint n = find_names (&columns, extract) ? columns.names->n_fields : 0;
-  SafeguardDatasetKind table;
-  const char *kind;
-  int place = safeguard_dataset_find_headings (extract, &table);
+  guint *most = data;
+  int place = has_wider_row (extract, *most) ? find_any_headings (extract) : -1;
+  guint n = place >= 0 ? safeguard_extract_get_row (extract, (guint)place)->n_fields : 0;
 
-  columns_clear (&columns);
-  if (place < 0 && n == 0)
-    place = safeguard_case_unsupported_find_headings (extract, &kind);
+  *most = MAX (*most, n);
 
-  return place >= 0 ? safeguard_extract_get_row (extract, (guint)place)->n_fields : n;
+  return n;
 }
 
 static gboolean
@@ -1139,7 +1168,8 @@ safeguard_case_rows_read_table (SafeguardCaseRows *self,
 {
   gsize length;
   const char *text = g_bytes_get_data (bytes, &length);
-  char delimiter = safeguard_delimiter_find (text, MIN (length, SAMPLE), count_columns, NULL);
+  guint most = 0;
+  char delimiter = safeguard_delimiter_find (text, MIN (length, SAMPLE), count_columns, &most);
   g_autoptr (SafeguardExtract) extract = safeguard_extract_read_part (
       name, bytes, "UTF-8", delimiter != '\0' ? delimiter : ',', error);
 
