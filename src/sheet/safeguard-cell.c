@@ -50,8 +50,9 @@ trim (SafeguardCell *self)
 static gboolean
 is_one_of (const SafeguardCell *self, const char *const *words)
 {
+  /* Capital and small letters differ in one bit, so this rules out most words without a call. */
   for (guint i = 0; words[i] != NULL; i++)
-    if (strlen (words[i]) == self->length
+    if ((words[i][0] | 0x20) == (self->text[0] | 0x20) && strlen (words[i]) == self->length
         && g_ascii_strncasecmp (words[i], self->text, self->length) == 0)
       return TRUE;
 
@@ -68,8 +69,11 @@ static const char *const errors[]
 SafeguardCell
 safeguard_cell_read (const char *field)
 {
-  SafeguardCell self = {SAFEGUARD_CELL_SAYS, field, strlen (field)};
+  SafeguardCell self = {SAFEGUARD_CELL_SAYS, field, *field != '\0' ? strlen (field) : 0};
 
+  /* Most cells are empty, or are ids or dates with nothing around them. */
+  if (self.length == 0 || (g_ascii_isdigit (field[0]) && g_ascii_isdigit (field[self.length - 1])))
+    return self;
   trim (&self);
   if (self.length >= 3 && self.text[0] == '=' && self.text[1] == '"'
       && self.text[self.length - 1] == '"')
@@ -85,7 +89,6 @@ safeguard_cell_read (const char *field)
       self.text++;
       self.length--;
     }
-  /* Most cells start with a digit, and need no more checks. */
   if (self.length == 0 || g_ascii_isdigit (self.text[0]))
     return self;
   if (is_one_of (&self, nothings))
@@ -273,7 +276,7 @@ read_numbers (const char *text, gsize length, Numbers *out)
   for (guint i = 0; i < 3; i++)
     {
       if (i > 0
-          && (at >= length || strchr ("/-.", text[at]) == NULL || text[at] == '\0'
+          && (at >= length || (text[at] != '/' && text[at] != '-' && text[at] != '.')
               || (i == 2 && text[at] != out->mark)))
         return FALSE;
       if (i > 0)
@@ -350,6 +353,20 @@ measure_day_of_zone (const char *text, gsize length)
   return length;
 }
 
+/* Whether a date of ten characters is followed by a time with no zone, such as " 10:45:00.000". */
+static gboolean
+has_plain_time (const char *text, gsize length)
+{
+  if (length < strlen ("2023-09-11 10:45") || text[10] != ' ' || text[13] != ':'
+      || count_digits (text + 11, 2) != 2 || memcmp (text + 11, "24", 2) > 0)
+    return FALSE;
+  for (gsize i = 14; i < length; i++)
+    if (!g_ascii_isdigit (text[i]) && text[i] != ':' && text[i] != '.')
+      return FALSE;
+
+  return TRUE;
+}
+
 static gboolean
 read_day_and_time (const char *text, gsize length, gboolean month_first, SafeguardDayNumber *out)
 {
@@ -402,9 +419,10 @@ safeguard_cell_read_day (const char *text,
                          gboolean month_first,
                          SafeguardDayNumber *out)
 {
-  /* Most are written as 2023-09-11. */
-  if (length == 10 && text[4] == '-' && text[7] == '-'
-      && read_date (text, length, month_first, out))
+  /* Most are written as 2023-09-11 or 11/09/2023, and a database adds a time. */
+  if ((length == 10 || has_plain_time (text, length))
+      && ((text[4] == '-' && text[7] == '-') || (text[2] == '/' && text[5] == '/'))
+      && g_ascii_isdigit (text[9]) && read_date (text, 10, month_first, out))
     return TRUE;
   length = measure_without_london (text, length);
 
