@@ -472,6 +472,9 @@ safeguard_extract_read_on (SafeguardExtract *self, GError **error)
 gboolean
 safeguard_extract_start_again (SafeguardExtract *self, GError **error)
 {
+  /* The first batch is still loaded. */
+  if (self->n_rows_before == 0)
+    return TRUE;
   self->n_rows_before = self->n_fields_before = self->at = 0;
   self->line = 1;
   self->n_delimiters = 0;
