@@ -1,13 +1,14 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Times a night's `safeguard sync` and its list by team, beside an analyst's SQL on the same tables.
 
-It invents a council's Standard Safeguarding Dataset, in which one child in seven or eight is open and 40 have overdue
-work. The night is the one after the first load. DuckDB is included if this Python has it.
+It invents a council's Standard Safeguarding Dataset, in which one child in seven is open and 40 have overdue work.
+The night is the one after the first load. DuckDB is included if this Python has it.
 """
 import argparse
 import importlib
 import importlib.util
 import json
+import math
 import multiprocessing
 import os
 import pathlib
@@ -24,7 +25,29 @@ faults = importlib.import_module('faults')
 FIRST_DAY = histories.TODAY
 NEXT_DAY = FIRST_DAY + histories.days(1)
 # The tables cover six years of the eight that are invented.
-INVENTED_PER_CHILD = 1.21
+WINDOW = FIRST_DAY - histories.days(6 * 365)
+CHILDREN_PER_OPEN_CASE = 7
+
+
+def list_children():
+    """The ids of the children who are in the first day's tables with an open case, and those of the others."""
+    referrals = [row for row in histories.tables['referral'] if row['received'] < FIRST_DAY]
+    open_ids = {row['person'] for row in referrals if (row['closed'] or FIRST_DAY) >= FIRST_DAY}
+    closed_ids = {row['person'] for row in referrals if (row['closed'] or FIRST_DAY) >= WINDOW}
+    closed_ids |= {row['person'] for row in histories.tables['contact'] if WINDOW <= row['received'].date() < FIRST_DAY}
+    return sorted(open_ids), sorted(closed_ids - open_ids)
+
+
+def invent_children(n_children):
+    """Invents more than enough children, and leaves out the last open and closed cases."""
+    n_open = math.ceil(n_children / CHILDREN_PER_OPEN_CASE)
+    open_ids, closed_ids = [], []
+    while len(open_ids) < n_open or len(closed_ids) < n_children - n_open:
+        histories.well_run(len(histories.tables['person']) + math.ceil(n_children / 20))
+        open_ids, closed_ids = list_children()
+    spare = {*open_ids[n_open:], *closed_ids[n_children - n_open:]}
+    for child in histories.tables['person']:
+        child['gone'] = child.get('gone') or child['id'] in spare
 
 
 def write_tables(top, n_children, seed):
@@ -32,7 +55,7 @@ def write_tables(top, n_children, seed):
     for count, _, route, ago, ages, edits, _ in faults.FAULTS:
         for _ in range(count):
             faults.subject(route, ago, ages, edits)
-    histories.well_run(int(n_children * INVENTED_PER_CHILD))
+    invent_children(n_children)
     (top / 'ours.yaml').write_text(histories.OVERLAY)
     for day in FIRST_DAY, NEXT_DAY:
         (top / str(day)).mkdir()
