@@ -358,6 +358,27 @@ class IndicatorsForANote(unittest.TestCase):
         record.add('observed', indicators=['education/often-absent'], note='n')
         self.assertEqual(record.evaluate().summary.urgency, 'today')
 
+    def test_naming_the_note_raises_no_alarm(self):
+        def second_opinions(record):
+            return [item.id for item in record.evaluate().checklist
+                    if item.state == 'due' and item.id.startswith('second-opinion')]
+
+        self.assertEqual(len(second_opinions(self.record(note='n'))), 1)
+        for remove in None, 'retract', 'erase':
+            with self.subTest(remove):
+                record = self.record('He was late.', note='n')
+                if remove:
+                    getattr(record, remove)('n', 'Wrong child')
+                self.assertEqual(record.evaluate().summary.action, 'early-help')
+                self.assertEqual(second_opinions(record), [])
+                self.assertFalse([notice for notice in record.evaluate().summary.notices if "'note'" in notice])
+
+    def test_words_in_place_of_the_id_are_questioned(self):
+        stored = json.loads(self.record('He was late.', note='n').to_json())
+        stored['events'][-1]['note'] = 'His father hit him'
+        result = AREA.load(stored).evaluate()
+        self.assertIn('second-opinion@o', [item.id for item in result.checklist if item.state == 'due'])
+
     def test_the_note_must_exist(self):
         for note in 'missing', 'e1':
             with self.assertRaises(safeguard.Error) as caught:

@@ -201,6 +201,21 @@ leave_out (Reader *self, const char *name, const char *value)
     entry->not_understood = g_steal_pointer (&field);
 }
 
+/* Whether @id is that of an entry, even one that was removed. Other text may describe harm. */
+static gboolean
+names_entry (const SafeguardConcernFile *file, const char *id)
+{
+  const GPtrArray *log = file->result->log;
+
+  if (g_hash_table_contains (file->by_id, id))
+    return TRUE;
+  for (guint i = 0; i < log->len; i++)
+    if (g_strcmp0 (safeguard_event_get_id (log->pdata[i]), id) == 0)
+      return TRUE;
+
+  return FALSE;
+}
+
 /* Returns FALSE if the answer is not understood. @text is NULL if it is not a single value. */
 static gboolean
 read_answer (Reader *self, SafeguardEvent *event, const char *field, const char *text)
@@ -221,6 +236,9 @@ read_answer (Reader *self, SafeguardEvent *event, const char *field, const char 
     return TRUE;
   if (text == NULL)
     return FALSE;
+  if (g_str_equal (field, SAFEGUARD_FIELD_NOTE)
+      && safeguard_event_is_of_type (event, SAFEGUARD_EVENT_OBSERVED))
+    return names_entry (self->file, text);
   return set_value (self, field, text);
 }
 
