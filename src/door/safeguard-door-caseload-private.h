@@ -23,6 +23,7 @@ typedef struct
 
   /* What to add to the JSON. */
   const char *csv;
+  SafeguardCaseFilter csv_filter;
   gboolean deadlines, workbook, svg, ics, jsonl, html;
 } SafeguardCaseloadRequest;
 

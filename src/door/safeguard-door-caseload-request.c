@@ -8,6 +8,7 @@
 #include "safeguard-disclosure-private.h"
 #include "safeguard-hint-private.h"
 #include "safeguard-node-remedy-private.h"
+#include "safeguard-request-keys-private.h"
 
 static const SafeguardCaseloadProblem names_children
     = {"this output would identify children, so it cannot be published",
@@ -246,6 +247,43 @@ read_csv (SafeguardCaseloadRequest *self, const SafeguardNode *node, SafeguardIs
                                        "the answer has no such table. The choices are: %s", all);
 }
 
+/* An unknown duty would give an empty list, which reads as nobody overdue. */
+static const char *
+read_duty (const SafeguardNode *node, SafeguardIssueLog *log)
+{
+  const char *id = safeguard_node_as_text (node, log);
+
+  if (id == NULL)
+    return NULL;
+
+  g_autoptr (GString) ids = g_string_new (NULL);
+
+  for (SafeguardCaseDutyKind kind = 0; kind < SAFEGUARD_CASE_DUTY_N; kind++)
+    {
+      if (g_str_equal (id, safeguard_case_duty_get_id (kind)))
+        return id;
+      g_string_append_printf (ids, "%s%s", kind > 0 ? ", " : "", safeguard_case_duty_get_id (kind));
+    }
+  safeguard_node_complain_with_remedy (node, log, SAFEGUARD_ERROR_WRONG_VALUE,
+                                       "Use one of the listed duties.",
+                                       "there is no such duty. The choices are: %s", ids->str);
+
+  return NULL;
+}
+
+static void
+read_csv_filter (SafeguardCaseloadRequest *self, const SafeguardNode *node, SafeguardIssueLog *log)
+{
+  if (node == NULL || !safeguard_node_refuse_keys (node, safeguard_request_csv_filter_keys, log))
+    return;
+  if (self->csv == NULL || !safeguard_case_table_lists_duties (self->csv))
+    reject (node, log, "only a list of duties can be filtered",
+            "Set 'csv' to 'due', 'overdue' or 'due_soon'.");
+  self->csv_filter.child = safeguard_node_as_text (safeguard_node_get (node, "child"), log);
+  self->csv_filter.team = safeguard_node_as_text (safeguard_node_get (node, "team"), log);
+  self->csv_filter.duty = read_duty (safeguard_node_get (node, "duty"), log);
+}
+
 static void
 read_trend (SafeguardCaseloadRequest *self, const SafeguardNode *root, SafeguardIssueLog *log)
 {
@@ -277,6 +315,7 @@ read_outputs (SafeguardCaseloadRequest *self, const SafeguardNode *root, Safegua
   self->jsonl = read_list_flag (self, root, "jsonl", log);
   read_svg (self, safeguard_node_get (root, "svg"), log);
   read_csv (self, safeguard_node_get (root, "csv"), log);
+  read_csv_filter (self, safeguard_node_get (root, "csv-filter"), log);
 }
 
 static void

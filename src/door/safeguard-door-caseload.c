@@ -136,10 +136,10 @@ make_table (gpointer content, const char *id, GError **error)
 
 /* (transfer full) */
 static char *
-make_csv (const Content *self, const char *id)
+make_csv (const Content *self, const char *id, const SafeguardCaseFilter *filter)
 {
   if (!g_strv_contains (safeguard_trend_table_ids, id))
-    return safeguard_case_periods_to_csv (self->periods, id, &self->request.tables,
+    return safeguard_case_periods_to_csv (self->periods, id, &self->request.tables, filter,
                                           self->request.is_list);
 
   g_autoptr (SafeguardListing) table = safeguard_trend_make_table (self->trend, id);
@@ -172,7 +172,7 @@ make_document (gpointer content, const char *name, GError **error)
 
   g_autofree char *id = g_strndup (name, strlen (name) - strlen (CSV_ENDING));
 
-  return safeguard_response_take_text (make_csv (self, id));
+  return safeguard_response_take_text (make_csv (self, id, &(SafeguardCaseFilter){}));
 }
 
 static gboolean
@@ -326,7 +326,7 @@ add_documents (Content *self, SafeguardJson *json, GError **error)
 
   if (request->csv != NULL)
     {
-      g_autofree char *csv = make_csv (self, request->csv);
+      g_autofree char *csv = make_csv (self, request->csv, &request->csv_filter);
 
       safeguard_json_add_text (json, "csv", csv);
     }

@@ -3,6 +3,8 @@
  * their columns must not change. */
 #include "safeguard-caseload-tables-private.h"
 
+#include <string.h>
+
 #include "safeguard-case-concerns-private.h"
 #include "safeguard-case-listed-children-private.h"
 #include "safeguard-csv-writer-private.h"
@@ -144,15 +146,52 @@ add_names (GString *csv, const GArray *columns, gboolean name_periods)
   g_string_append (csv, "\r\n");
 }
 
-/* @period may be NULL. */
+static gboolean
+keeps_child (const SafeguardCaseFilter *filter, const char *id, const char *team)
+{
+  if (filter->team != NULL && !g_str_equal (filter->team, team != NULL ? team : ""))
+    return FALSE;
+  if (filter->child == NULL)
+    return TRUE;
+
+  g_autofree char *whole = g_utf8_strdown (id, -1);
+  g_autofree char *part = g_utf8_strdown (filter->child, -1);
+
+  return strstr (whole, part) != NULL;
+}
+
+static const char *
+read_text (const SafeguardListing *table, guint row, const char *id)
+{
+  for (guint i = 0; i < table->columns->len; i++)
+    if (g_str_equal (g_array_index (table->columns, SafeguardListingColumn, i).id, id))
+      return safeguard_listing_read_cell (table, row, i).text;
+
+  g_return_val_if_reached (NULL);
+}
+
+static gboolean
+keeps_row (const SafeguardCaseFilter *filter, const SafeguardListing *table, guint row)
+{
+  if (filter->duty != NULL && !g_str_equal (filter->duty, read_text (table, row, "duty")))
+    return FALSE;
+
+  return (filter->child == NULL && filter->team == NULL)
+         || keeps_child (filter, read_text (table, row, "child"), read_text (table, row, "team"));
+}
+
+/* @period and @filter may be NULL. */
 static void
 add_rows (GString *csv,
           const SafeguardListing *table,
           const GArray *columns,
-          const SafeguardCaseYear *period)
+          const SafeguardCaseYear *period,
+          const SafeguardCaseFilter *filter)
 {
   for (guint row = 0; row < safeguard_listing_get_n_rows (table); row++)
     {
+      if (filter != NULL && !keeps_row (filter, table, row))
+        continue;
       if (period != NULL)
         {
           add_day (csv, period->from);
@@ -206,20 +245,34 @@ add_omissions (GString *csv,
     add_incomplete_row (csv, columns, period, (SafeguardListedChild){}, omissions);
 }
 
+/* Choosing a duty leaves none of these out, because work that is not known may be any duty. */
 static void
 add_unknown_work (GString *csv,
                   const SafeguardCaseload *caseload,
                   const GArray *columns,
-                  const SafeguardCaseYear *period)
+                  const SafeguardCaseYear *period,
+                  const SafeguardCaseFilter *filter)
 {
   SAFEGUARD_ARRAY_FOREACH (const SafeguardUnknownWork, work, caseload->unknown_work)
     {
+      SafeguardListedChild child
+          = safeguard_caseload_get_listed (caseload, &(SafeguardCaseCounted){work->child});
+
+      if (!keeps_child (filter, child.id, child.team))
+        continue;
+
       g_autofree char *text = safeguard_unknown_work_describe (work);
 
-      add_incomplete_row (
-          csv, columns, period,
-          safeguard_caseload_get_listed (caseload, &(SafeguardCaseCounted){work->child}), text);
+      add_incomplete_row (csv, columns, period, child, text);
     }
+}
+
+gboolean
+safeguard_case_table_lists_duties (const char *id)
+{
+  static const char *const duty_lists[] = {"due", "overdue", "due_soon", NULL};
+
+  return g_strv_contains (duty_lists, id);
 }
 
 char *
@@ -229,7 +282,7 @@ safeguard_case_table_to_csv (const SafeguardListing *table)
   g_autoptr (GArray) columns = choose_columns (table);
 
   add_names (csv, columns, FALSE);
-  add_rows (csv, table, columns, NULL);
+  add_rows (csv, table, columns, NULL, NULL);
 
   return g_string_free (csv, FALSE);
 }
@@ -238,9 +291,10 @@ char *
 safeguard_case_periods_to_csv (const GPtrArray *periods,
                                const char *id,
                                const SafeguardCaseTableOptions *options,
+                               const SafeguardCaseFilter *filter,
                                gboolean name_periods)
 {
-  static const char *const duty_lists[] = {"due", "overdue", "due_soon", NULL};
+  gboolean lists_duties = safeguard_case_table_lists_duties (id);
   GString *csv = g_string_new (NULL);
 
   for (guint i = 0; i < periods->len; i++)
@@ -252,11 +306,11 @@ safeguard_case_periods_to_csv (const GPtrArray *periods,
 
       if (i == 0)
         add_names (csv, columns, name_periods);
-      if (g_strv_contains (duty_lists, id))
+      if (lists_duties)
         add_omissions (csv, caseload, columns, period);
-      add_rows (csv, table, columns, period);
-      if (g_strv_contains (duty_lists, id))
-        add_unknown_work (csv, caseload, columns, period);
+      add_rows (csv, table, columns, period, lists_duties ? filter : NULL);
+      if (lists_duties)
+        add_unknown_work (csv, caseload, columns, period, filter);
     }
 
   return g_string_free (csv, FALSE);

@@ -20,13 +20,25 @@ SafeguardListing *safeguard_caseload_make_table (SafeguardCaseload *self,
                                                  const char *id,
                                                  const SafeguardCaseTableOptions *options);
 
+/* Which rows of a list of duties to keep. A member that is NULL keeps them all. */
+typedef struct
+{
+  const char *child; /* part of an ID, in any case */
+  const char *team;  /* "" for the children with no team */
+  const char *duty;  /* its id */
+} SafeguardCaseFilter;
+
+/* Whether the table @id lists duties that are overdue or due soon. */
+gboolean safeguard_case_table_lists_duties (const char *id);
 /* (transfer full) */
 char *safeguard_case_table_to_csv (const SafeguardListing *table);
 /* The table @id of each SafeguardCaseload in @periods, as one CSV file. If @name_periods is TRUE,
- * each row starts with the dates of its period. (transfer full) */
+ * each row starts with the dates of its period. @filter applies only to a list of duties.
+ * (transfer full) */
 char *safeguard_case_periods_to_csv (const GPtrArray *periods,
                                      const char *id,
                                      const SafeguardCaseTableOptions *options,
+                                     const SafeguardCaseFilter *filter,
                                      gboolean name_periods);
 
 /* Adds the table @id as a member of an object, with at most @max_rows rows. It is "overdue",

@@ -7,6 +7,9 @@ import {saveFile} from './record.js';
 
 /** @typedef {import('./caseload-rows.js').Row} Row */
 
+// An option's value is this and then the team's name, which is empty for no team.
+const TEAM = 'team:';
+
 /**
  * Who works with a child, as columns, where the files tell it.
  * @param {{team: string | null, worker: string | null}[]} rows
@@ -34,41 +37,15 @@ export function saveList(name, csv) {
   return 'The list contains information about children. Keep it secure.';
 }
 
-// A line break inside quotes does not end a line.
-const CSV_LINE = /(?:"[^"]*"|[^"\r])*\r\n/g;
-const INCOMPLETE_LINE = /^"(?<child>(?:[^"]|"")*)","(?<team>(?:[^"]|"")*)","(?:[^"]|"")*","incomplete",/;
+/** @typedef {{child?: string, team?: string, duty?: string}} Filter as in the library's `csv-filter` */
 
 /**
- * Returns a cell's text, without the apostrophe that stops a spreadsheet from reading it as a formula.
- * @param {string} cell
+ * Returns whether a row is shown. The screen follows each key at once, whereas the library has to read the files again.
+ * @param {Filter} filter
+ * @returns {(row: Row) => boolean}
  */
-const cellText = cell => cell.replaceAll('""', '"').replace(/^'(?=[-=+@])/, '');
-
-/**
- * Keeps the headings, the warning about the whole list, the chosen rows, and the wanted children's work that is not known.
- * @param {string} csv
- * @param {Row[]} all in the order of their lines
- * @param {Set<Row>} chosen
- * @param {(row: Pick<Row, 'child' | 'team'>) => boolean} isWantedChild
- */
-function filterLines(csv, all, chosen, isWantedChild) {
-  const [headings, ...lines] = csv.match(CSV_LINE) ?? [];
-  let place = 0;
-  return [headings, ...lines.filter(line => {
-    const unknown = INCOMPLETE_LINE.exec(line)?.groups;
-    return unknown ? !unknown.child || isWantedChild({child: cellText(unknown.child), team: cellText(unknown.team) || null})
-      : chosen.has(all[place++]);
-  })].join('');
-}
-
-/**
- * Returns whether a child passes the filters by ID and by team.
- * @param {string} id part of an ID
- * @param {string} team the value of an option
- * @returns {(row: Pick<Row, 'child' | 'team'>) => boolean}
- */
-const childFilter = (id, team) => row => row.child.toLowerCase().includes(id.toLowerCase())
-  && (team === '' || (team === 'none' ? row.team === null : row.team === team.slice(5)));
+const isShownBy = ({child = '', team, duty}) => row => row.child.toLowerCase().includes(child.toLowerCase())
+  && (team === undefined || (row.team ?? '') === team) && (duty === undefined || row.duty === duty);
 
 /**
  * The children by what is overdue or due soon, to be narrowed down.
@@ -92,23 +69,25 @@ export function overdueList(overdue, soon, date, again) {
     ...different(overdue.map(row => row.what)).map(kind => element('option', {value: `what:${kind}`}, kind)),
     soon.length > 0 ? element('option', {value: 'soon'}, 'Due soon') : null);
   const team = element('select', {class: 'govuk-select', id: 'team', change: () => fill()},
-    element('option', {value: ''}, 'All teams'), ...teams.map(name => element('option', {value: `team:${name}`}, name)),
-    rows.some(row => row.team === null) ? element('option', {value: 'none'}, 'No team recorded') : null);
+    element('option', {value: ''}, 'All teams'), ...teams.map(name => element('option', {value: TEAM + name}, name)),
+    rows.some(row => row.team === null) ? element('option', {value: TEAM}, 'No team recorded') : null);
   const find = element('input', {class: 'govuk-input govuk-input--width-10', id: 'find', type: 'text', autocomplete: 'off',
     spellcheck: 'false', input: () => fill()});
 
   const narrowed = element('p', {class: 'govuk-body sg-onlyprint'});
   const said = element('p', {class: 'govuk-body sg-screen', role: 'status'});
-  let chosen = overdue;
+
+  /** @returns {Filter} */
+  const readFilter = () => {
+    const duty = overdue.find(row => `what:${row.what}` === show.value)?.duty;
+    return {child: find.value.trim(), ...team.value ? {team: team.value.slice(TEAM.length)} : {}, ...duty ? {duty} : {}};
+  };
 
   // The filters can change while the library makes the file.
   const prepare = async () => {
     const isSoon = show.value === 'soon';
-    const wanted = new Set(chosen);
-    const isWantedChild = childFilter(find.value.trim(), team.value);
-    const answer = await again({csv: isSoon ? 'due_soon' : 'overdue'});
-    return answer && {name: `${isSoon ? 'due-soon' : 'overdue-filtered'}-${date}.csv`,
-      csv: filterLines(answer.csv, isSoon ? soon : overdue, wanted, isWantedChild)};
+    const answer = await again({'csv': isSoon ? 'due_soon' : 'overdue', 'csv-filter': readFilter()});
+    return answer && {name: `${isSoon ? 'due-soon' : 'overdue-filtered'}-${date}.csv`, csv: answer.csv};
   };
 
   const fill = () => {
@@ -117,7 +96,7 @@ export function overdueList(overdue, soon, date, again) {
     const id = find.value.trim();
     const what = show.value.startsWith('what:') ? show.value.slice(5) : null;
     heading.textContent = isSoon ? 'Due in the next 10 working days' : 'Overdue';
-    chosen = all.filter(childFilter(id, team.value)).filter(row => what === null || row.what === what);
+    const chosen = all.filter(isShownBy(readFilter()));
     table.show(chosen, isSoon ? ', earliest due date first' : ', most overdue first');
     // Paper has no controls from which to see that children are left out.
     narrowed.textContent = chosen.length === all.length ? '' : `Filtered to ${count(chosen.length)} of ${count(all.length)}: ${
