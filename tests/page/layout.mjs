@@ -21,11 +21,17 @@ function findProblems() {
     return [...range.getClientRects()].filter(box => box.width > 0);
   }
 
+  function isHiddenHeading(element) {
+    const headings = element.closest('.sg-stacked thead');
+    return headings !== null && getComputedStyle(headings).clipPath !== 'none';
+  }
+
   function* visibleTexts() {
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
     while (walker.nextNode()) {
       const {data, parentElement: parent} = walker.currentNode;
-      if (data.trim() && parent.checkVisibility() && !parent.closest('.govuk-visually-hidden, .govuk-skip-link, textarea'))
+      if (data.trim() && parent.checkVisibility() && !parent.closest('.govuk-visually-hidden, .govuk-skip-link, textarea')
+        && !isHiddenHeading(parent))
         yield walker.currentNode;
     }
   }
@@ -48,6 +54,8 @@ function findProblems() {
       const {overflowX, position} = getComputedStyle(parent);
       if (['hidden', 'clip'].includes(overflowX) && boxes.some(box => isOutside(box, parent.getBoundingClientRect())))
         problems.add(`cut off: ${quote(node)}`);
+      if (parent.matches('.sg-scroll:has(.sg-stacked)') && parent.scrollWidth > parent.clientWidth)
+        problems.add(`needs scrolling: ${parent.getAttribute('aria-labelledby')}`);
       if (['auto', 'scroll'].includes(overflowX) || position === 'fixed' || parent.matches('.sg-peek, .sg-999'))
         return parent;
     }

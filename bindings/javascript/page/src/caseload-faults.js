@@ -22,7 +22,7 @@ export function faultList(answer) {
   const columns = [{name: 'File'}, {name: 'Location'}, {name: 'Column'}, {name: 'Problem'}];
   /** @param {import('./caseload-rows.js').Fault} fault */
   const cells = fault => [fault.file, fault.place, fault.column, fault.says];
-  const table = longTable({columns, cells, labelledby: 'faults', list: 'sg-faults'});
+  const table = longTable({columns, cells, labelledby: 'faults', list: 'sg-faults sg-stacked'});
   table.show(faults, answer.faults > faults.length ? ` listed (${count(answer.faults)} in total)` : '');
   return element('div', {},
     element('h2', {class: 'govuk-heading-m', id: 'faults', tabindex: -1}, 'Data errors'),

@@ -64,7 +64,7 @@ export function showAllRows() {
  * A table of which the first rows are shown, until somebody wants more.
  * @template Item
  * @param {{columns: Column[], cells: (item: Item) => string[], labelledby: string, order?: string, list?: string}} options
- *   `order` is said behind how many are shown; `list` is a class of the table
+ *   `order` is said behind how many are shown; `list` is a class of the table. With `sg-stacked`, a phone shows each row's cells one below another
  */
 export function longTable({columns, cells, labelledby, order = '', list = 'sg-list'}) {
   const body = element('tbody', {class: 'govuk-table__body'});
@@ -76,8 +76,8 @@ export function longTable({columns, cells, labelledby, order = '', list = 'sg-li
   /** @param {Item} item */
   const line = item => element('tr', {class: 'govuk-table__row'}, ...cells(item).map((text, index) => index === 0
     ? element('th', {scope: 'row', class: 'govuk-table__header'}, text)
-    : element('td', {class: `govuk-table__cell${columns[index].numeric ? ' govuk-table__cell--numeric' : ''}${
-      columns[index].day ? ' sg-day' : ''}`}, text)));
+    : element('td', {'class': `govuk-table__cell${columns[index].numeric ? ' govuk-table__cell--numeric' : ''}${
+      columns[index].day ? ' sg-day' : ''}`, 'data-column': columns[index].name}, text)));
 
   /** @param {number} upTo */
   const grow = upTo => {

@@ -48,7 +48,7 @@ function titledTable({title, columns, rows}, id, className, adjust = cells => ce
  */
 export function fullTable(table, id) {
   const hidden = HIDDEN[/** @type {keyof typeof HIDDEN} */ (table.id)] ?? [];
-  return titledTable({...table, columns: table.columns.filter(column => !hidden.includes(column.id))}, id, 'sg-faults');
+  return titledTable({...table, columns: table.columns.filter(column => !hidden.includes(column.id))}, id, table.id === 'faults' ? 'sg-faults sg-stacked' : 'sg-faults');
 }
 
 /**

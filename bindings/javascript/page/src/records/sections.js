@@ -29,7 +29,7 @@ export function resultTable({id, title, columns, rows}) {
   const shown = columns.filter(column => column.id !== 'id' && rows.some(row => cellText(row[column.id], column.type) !== ''));
   if (shown.length < 2)
     return null;
-  const table = longTable({labelledby: `title-${id}`, list: '',
+  const table = longTable({labelledby: `title-${id}`, list: 'sg-stacked',
     columns: shown.map(({heading, type}) => ({name: heading, day: type === 'day'})),
     cells: (/** @type {Table['rows'][number]} */ row) => shown.map(column => cellText(row[column.id], column.type))});
   table.show(rows);
