@@ -175,7 +175,14 @@ test('the list has every open task of every kind, and names a damaged file', {sk
   const rows = await page.locator('.sg-task-rows > li').allInnerTexts();
   const tasks = cases.flatMap(one => Object.values(one.tasks));
   assert.deepEqual((await page.innerText('#errors')).match(/\w+\.json/g), ['damaged.json']);
-  assert.equal(rows.length, cases.reduce((total, one) => total + one.n_waiting, tasks.length));
+  // A record gets one more row if its tasks wait, with nothing pressing, no date ahead and nothing typed in the 3 months to 24 December.
+  const stalled = cases.filter(one => Object.keys(one.tasks).length > 0 && !one.is_pressing
+    && Object.values(one.dates).every(([due]) => due < '2026-12-24')
+    && one.record.events.every(({recorded, at}) => (recorded ?? at) < '2026-09-24')).map(({record}) => record.id);
+  const stalledRows = await page.locator('#stalled > li').allInnerTexts();
+  assert.ok(stalled.length > 0);
+  assert.deepEqual(stalledRows.map(row => row.match(/\bR\d\b/)[0]).sort(), stalled.sort());
+  assert.equal(rows.length, cases.reduce((total, one) => total + one.n_waiting, tasks.length + stalled.length));
   assert.equal(rows.filter(row => /Overdue$/.test(row)).length, tasks.filter(Boolean).length);
   assert.ok(rows.filter(row => /\w{3},? \d+ \w{3,4} 20\d\d/.test(row)).length >= cases.flatMap(one => Object.keys(one.dates)).length);
 });

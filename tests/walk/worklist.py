@@ -24,6 +24,8 @@ def make_cases(now, count):
                                                       for item in result.checklist if item.state in OPEN},
                           'dates': {item.id: (str(item.due)[:10], item.suggested)
                                     for item in result.checklist if item.state in OPEN and item.due},
+                          'is_pressing': any(item.state == 'overdue' or item.urgency in ('today', 'now')
+                                             for item in result.checklist if item.state in OPEN),
                           'n_waiting': sum(item.state not in OPEN for item in result.checklist
                                            for clock in result.due if clock.checklist_id == item.id)})
     return cases
