@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 import {answered, chooseArea, press, start, type, wordText} from './browser.mjs';
-import {chooseEvent, savedRecord, sayNewConcern} from './concern.mjs';
+import {addReport, chooseEvent, savedRecord, sayNewConcern} from './concern.mjs';
 import {RECORDS, openRecords, recordOf} from './saved-records.mjs';
 import {task} from './task.mjs';
 
@@ -14,6 +14,7 @@ before(async () => {
 after(() => pages.close());
 
 const HARM = {'child-seriously-harmed': 'yes', 'abuse-or-neglect-known-or-suspected': 'yes', 'in-area': 'yes'};
+const ON_PLAN = [['facts', '2026-12-07', {'record-keeper': 'social-worker'}], ['child-in-need-plan-began', '2026-12-07']];
 
 async function send(page, button) {
   await press(page, button);
@@ -44,6 +45,46 @@ task('an entry that the answer names has its id beside it', () => pages, async (
     ['raised', '2026-12-21', {by: 'school', parties: ['school', 'childrens-social-care']}], ['responded', '2026-12-22', {by: 'probation'}]])]);
   assert.deepEqual(await page.locator('[data-entry]').allInnerTexts(), ['Entry e2']);
   await check('named-entry');
+});
+
+task('a list of records shows the entry that a warning names', () => pages, async ({open, check}) => {
+  const mistyped = recordOf('concern', 'C-2', [['facts', '2026-12-21', {age: 9}], ['facts', '2026-12-22', {age: 39}]]);
+  const page = await openRecords(await open(), [RECORDS[0], mistyped]);
+  assert.deepEqual(await page.locator('[data-entry]').allInnerTexts(), ['Entry e2 of Concern C-2']);
+  assert.match(await page.innerText('.sg-named'), /Tue 22 Dec/);
+  await check('named-in-list');
+});
+
+task('the year shows the entry that a data error names, without the person', () => pages, async ({open, check}) => {
+  const page = await open('#year/leeds');
+  const meeting = recordOf('meeting', 'M-1', [['opened', '2026-12-01', {body: 'executive'}], ['attended', '2026-12-01', {person: 'Attendee Q'}]]);
+  await page.setInputFiles('#files', {name: 'meeting.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(meeting))});
+  await page.getByText('See the data errors and assumptions').click();
+  assert.deepEqual(await page.locator('[data-entry]').allInnerTexts(), ['Entry e2 of “meeting.json”']);
+  assert.doesNotMatch(await page.innerText('main'), /Attendee Q/);
+  await check('named-in-year');
+});
+
+task('two reports of one day can be told apart in a new report and its copy', () => pages, async ({open, check}) => {
+  const page = await addReport(await openRecords(await open(), [recordOf('concern', 'C-2', ON_PLAN)]));
+  await type(page, '#q-known', 'She has an unexplained bruise on her arm.');
+  await savedRecord(page);
+  await type(page, '#q-known', 'She has an unexplained bruise on her leg.');
+  await sayNewConcern(page);
+  assert.match((await page.locator('.sg-named').allInnerTexts()).join('|'), /Entry e4\n[^|]*her leg/);
+  await check('named-in-report');
+  await page.evaluate(() => Object.defineProperty(navigator, 'clipboard', {value: undefined}));
+  await press(page, 'Copy for the case record');
+  assert.match(await page.inputValue('#copy'), /- Entry e4, which the answer refers to: .*\n.*her leg/);
+});
+
+task('a form shows the entry that its title names', () => pages, async ({open, check}) => {
+  const page = await openRecords(await open(), [recordOf('concern', 'C-2', [...ON_PLAN,
+    ...['housing/cramped', 'education/often-absent'].map(indicator => ['observed', '2026-12-24', {indicators: [indicator]}])])]);
+  await page.locator('.sg-steps > li, .sg-checklist li').filter({hasText: 'cramped'}).getByRole('button').first().click();
+  await page.locator('form').waitFor();
+  assert.match(await page.innerText('form .sg-named'), /^Entry e3\n.*cramped/s);
+  await check('named-in-form');
 });
 
 test('a response offers the parties first, and not every agency', async () => {

@@ -41,6 +41,9 @@ export async function splitExport(file) {
   return lines.flatMap((line, index) => line.trim() ? new File([line], `${file.name}, line ${index + 1}`) : []);
 }
 
+/** @param {string} text of a stored record @param {unknown} area @param {Tools} tools */
+const loadText = (text, area, tools) => AreaRecord.load(tools, typeof area === 'string' ? area : 'england', text);
+
 /**
  * @param {string} name of the file
  * @param {string} text
@@ -50,13 +53,28 @@ export async function splitExport(file) {
  * @returns {Promise<Opened | string>}
  */
 async function readRecord(name, text, area, screens, tools) {
-  const record = await AreaRecord.load(tools, typeof area === 'string' ? area : 'england', text);
+  const record = await loadText(text, area, tools);
   const found = Object.entries(screens).find(([, type]) => type.kind === record.kind && (type.accepts?.(record) ?? true));
   if (!found)
     return `“${name}” is a kind of record that this page cannot show: ${record.kind}.`;
   const [screen] = found;
   const answers = {area: record.area === 'england' ? '' : record.area, author: tools.session.author, record: record.text};
   return {screen, answers, headline: null};
+}
+
+/**
+ * Returns the record in a file, or null if the file is not a record that can be opened.
+ * @param {File} file
+ * @param {Tools} tools
+ */
+export async function openStoredRecord(file, tools) {
+  const text = await textOf(file);
+  const json = parseJson(text);
+  return json?.['safeguard-record'] === undefined ? null : loadText(text, json.area, tools).catch(error => {
+    if (error instanceof Rejected)
+      return null;
+    throw error;
+  });
 }
 
 /**

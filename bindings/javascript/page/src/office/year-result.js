@@ -29,9 +29,9 @@ export const overviewOf = ({overview, questions}) => [
   questions.length === 0 ? null : paragraph('Some questions about these files have not been answered.', 'sg-onlyprint'),
 ];
 
-/** @param {Year} answer */
-export const listsOf = ({overview, tables}) => [
+/** @param {Year & {named: Node[]}} answer `named` shows the entries that the data errors name by id */
+export const listsOf = ({overview, tables, named}) => [
   ...overview.key_figures.filter(figure => figure.rows.length > 0).map(figure => figureList(figure, tables[figure.table])),
   ...overview.notices.length === 0 ? [] : [subheading('Other things to know'), bullets(overview.notices)],
-  tables.faults.rows.length === 0 ? null : details('See the data errors and assumptions', fullTable(tables.faults, 'faults')),
+  tables.faults.rows.length === 0 ? null : details('See the data errors and assumptions', fullTable(tables.faults, 'faults'), ...named),
 ];

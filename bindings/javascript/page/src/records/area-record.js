@@ -166,11 +166,6 @@ export class AreaRecord {
     return (await this.#ask('describe', {type, compact: true})).schema;
   }
 
-  /** @returns {Promise<Record<string, Schema>>} */
-  async describeAll() {
-    return (await this.#ask('describe', {compact: true})).schemas;
-  }
-
   /** @returns {Promise<import('./types').Forms>} */
   describeForms() {
     return this.#ask('describe', {compact: true});

@@ -5,7 +5,7 @@ import {restsOn, warnsAboutFamily} from '../answer.js';
 import {markOutOfDate} from '../busy.js';
 import {clicksIn} from '../clicks.js';
 import {cleanText, dangerIn, mostCertain} from '../danger.js';
-import {button, details, element, paragraph} from '../elements.js';
+import {button, byId, details, element, paragraph} from '../elements.js';
 import {showErrors} from '../error-summary.js';
 import {enterAnswer, enterForm, goBack} from '../navigation.js';
 import {asText, basedOn, copy} from '../record.js';
@@ -15,6 +15,7 @@ import {CHANGES, discard, isUnsaved, keepTyping, markUnsaved, mayDiscard, typedT
 import {AreaRecord, Rejected} from './area-record.js';
 import {changeArea} from './change-area.js';
 import {answerTask, copiedEntries, historyOf, keepingEntries} from './history.js';
+import {eventsNamedIn, namedEntries, namedEntryNotes, namedEntryRows} from './named-entries.js';
 import {authorField, newRecordForm} from './new-record.js';
 import {withAllNoteNames, withNoteNames} from './note-names.js';
 import {calendarButton, saveRecord} from './parts.js';
@@ -214,6 +215,7 @@ function show(screen, tools, answers, earlier) {
       record: view.record, tools, agencyGroups: view.agencyGroups, checksYear: isFirst && !screen.hasEarlierYears,
       dangerFound: screen.isAboutChild || screen.checksDanger ? found => tools.showDanger(mostCertain([danger, found])) : undefined,
       remedyFor: rejected => screen.remedyFor?.(rejected, view),
+      explainIds: (parts, events = view.events) => namedEntryNotes(namedEntries({...view, events}, [form.title, ...parts, byId('danger')])),
       open: next => isOpen() && showForm(view, [...forms, next]),
       done(record, text, next) {
         if (!isOpen())
@@ -231,6 +233,8 @@ function show(screen, tools, answers, earlier) {
         delete answers.record;
       draw().catch(tools.fail);
     });
+    // The last announcement is about the record's answer, which the form hides.
+    tools.say('');
     turnTo(form.title, false, element('div', {class: 'sg-narrow'},
       paragraph(`${screen.name} ${view.record.id}, ${view.record.areaName}`, 'sg-of'), keepTyping(answers, form, opened.node)));
     opened.focus();
@@ -273,7 +277,7 @@ function show(screen, tools, answers, earlier) {
     const view = shown;
     if (!view)
       return;
-    const entries = copiedEntries(view);
+    const entries = [...copiedEntries(view), ...namedEntryRows(namedEntries(view, [asText('', [], view.evaluation, tools)]))];
     await copy(asText(screen.recordTitle ?? screen.title, [['Reference', view.record.id], ['Area', view.record.areaName], ...entries],
       view.evaluation, tools), copied);
   }
@@ -304,7 +308,7 @@ function show(screen, tools, answers, earlier) {
     // A long list of tasks must not push "Save record" out of sight on a desktop.
     const columns = tasks === undefined ? [[card, actions(view)], beside] : [[card, tasks], [actions(view), ...beside]];
     const basis = restsOn(evaluation);
-    const history = historyOf(view, [above, answer, tasks, ...beside, ...below, basis, document.getElementById('danger')]);
+    const history = historyOf(view, eventsNamedIn(view.events, [...messages, above, answer, tasks, ...beside, ...below, basis, byId('danger')]));
     return [paragraph(`${screen.name} ${record.id}, ${record.areaName}`, 'sg-of'), statusLine(evaluation), ...messages, missingRulesNote(record), above,
       element('div', {class: columns[1].some(Boolean) ? 'sg-two' : 'sg-narrow'}, ...columns.map(column => element('div', {}, ...column))),
       ...below, element('div', {class: 'sg-narrow'}, isHistoryFolded ? details('See or change every entry', history) : history,

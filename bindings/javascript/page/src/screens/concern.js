@@ -8,7 +8,7 @@ import {idOf} from '../choice.js';
 import {clicksIn} from '../clicks.js';
 import {NEW_CONCERN, REPORT, givenFacts, listOf, noteOf, storeAnswer, textOf} from '../concern-answers.js';
 import {NO_ANSWER, concernCard, furtherContacts, levelOf, startCard} from '../concern-card.js';
-import {earlierNotes, entriesOf, entryRows} from '../concern-entries.js';
+import {earlierNotes, entriesNamedIn, entriesOf, entryRows} from '../concern-entries.js';
 import {concernQuestions, plainQuestions, recordQuestions, shownAnswers} from '../concern-questions.js';
 import {concernOf, keepRecord} from '../concern-record.js';
 import {rememberDanger} from '../danger-memory.js';
@@ -18,6 +18,7 @@ import {showErrors} from '../error-summary.js';
 import {keyOf, makeField} from '../fields.js';
 import {asText, copy, entered, forPaper} from '../record.js';
 import {Rejected} from '../records/area-record.js';
+import {namedEntryNotes, namedEntryRows} from '../records/named-entries.js';
 import {saveDocument, saveRecord} from '../records/parts.js';
 import {statusLine} from '../records/progress.js';
 import {hasChanged, keepReadersPlace} from '../refresh.js';
@@ -272,8 +273,12 @@ function show(tools, answers, earlier) {
     return true;
   }
 
-  /** @param {Concern} concern @param {import('../concern-entries.js').Entries} others */
-  function showConcern(concern, others) {
+  /**
+   * @param {Concern} concern
+   * @param {import('../concern-entries.js').Entries} others
+   * @param {import('../records/named-entries.js').NamedEntry[]} named
+   */
+  function showConcern(concern, others, named) {
     const values = shownAnswers(answers, concern);
     shownResult = concern.result;
     const questions = concernQuestions(answers, values, concern, others.suggested, tools, wantsAll);
@@ -283,6 +288,7 @@ function show(tools, answers, earlier) {
     showQuestions(values, questions, concern.errors);
     notes.replaceChildren(...earlierNotes(others));
     const hasAnswer = showAnswer(concern, !questions.isFinished);
+    card.append(...hasAnswer ? namedEntryNotes(named) : []);
     onward.hidden = !hasAnswer && !concern.keptRecord;
     const wasOpen = grounds.querySelector('details[open]') !== null;
     grounds.replaceChildren(hasAnswer ? restsOn(concern.result) : '');
@@ -290,6 +296,8 @@ function show(tools, answers, earlier) {
     rows = [...recordRows(concern), ...entered([...all.first, ...all.rest], {...values, signs: listOf(answers.signs)}),
       ...entryRows(concern, others)];
     paper.replaceChildren(concern.result.form.started ? forPaper(rows, concern.result, tools) : '');
+    // A printout has them with the answer already.
+    rows.push(...namedEntryRows(named));
     notesRead.set(answers, concern.note.text);
     if (!hasCase(answers))
       discard(answers);
@@ -324,9 +332,9 @@ function show(tools, answers, earlier) {
     let danger;
     try {
       const concern = await concernOf(answers, tools, cache);
-      const others = await entriesOf(concern);
+      const [others, named] = await Promise.all([entriesOf(concern), entriesNamedIn(concern)]);
       danger = dangerIn(concern.result);
-      draw = () => (showConcern(concern, others), concern);
+      draw = () => (showConcern(concern, others, named), concern);
     } catch (error) {
       danger = await dangerDespite(error, answers, tools);
       draw = () => (showRejected(/** @type {Rejected} */ (error), danger), null);

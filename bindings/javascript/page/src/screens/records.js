@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // One list of what is due across several saved records.
+import {dangerCard} from '../answer.js';
 import {markOutOfDate} from '../busy.js';
 import {clicksIn} from '../clicks.js';
 import {rememberDanger} from '../danger-memory.js';
@@ -10,6 +11,7 @@ import {saveWorkbook} from '../files.js';
 import {count} from '../long-table.js';
 import {Rejected} from '../records/area-record.js';
 import {dueList, rowsOf} from '../records/due-list.js';
+import {namedEntryNotes, namedTitles} from '../records/named-entries.js';
 import {fileName, lastSaved, listDue, saveCalendar} from '../records/parts.js';
 import {loadRecord} from '../records/record-screen.js';
 import {savedFilesField} from '../records/saved-files-field.js';
@@ -18,7 +20,7 @@ import {missingRulesNote} from '../rules/saved-with.js';
 import {isUnsaved} from '../typing.js';
 
 /** @typedef {import('../types').Opened & {name: string, file: string, opened: import('../types').Answers}} Listed `opened` is as the file had them */
-/** @typedef {{listed: Listed, record: import('../records/area-record.js').AreaRecord}} Row */
+/** @typedef {{listed: Listed, record: import('../records/area-record.js').AreaRecord, danger?: import('../types').Summary | null}} Row */
 
 const TITLE = 'What is due across your records';
 const MAX_FILES = 1000;
@@ -125,6 +127,21 @@ async function findDanger(row, {alarms}) {
 }
 
 /**
+ * Returns a note for each entry that the records' tasks, warnings or danger name by id.
+ * @param {Row[]} rows
+ * @param {any} answer
+ */
+async function explainIds(rows, {tables: [table], row_inputs: inputs}) {
+  /** @type {Map<Listed, string[]>} */
+  const texts = new Map(rows.map(row => [row.listed, []]));
+  for (const [place, {name}] of table.rows.entries())
+    texts.get(listed[inputs?.[place]])?.push(name);
+  const notes = await Promise.all(rows.map(async ({listed: one, record, danger}) =>
+    namedEntryNotes(await namedTitles(record, [...texts.get(one) ?? [], danger && dangerCard(danger)]), `${one.name} ${record.id}`)));
+  return notes.flat();
+}
+
+/**
  * @param {import('../types').Tools} tools
  * @returns {import('../types').Screen}
  */
@@ -182,6 +199,7 @@ export function records(tools) {
       ...answer.summary.notices.length > 0 ? [paragraph(answer.summary.notices.join(' '))] : [],
       ...[...missing.length > 0 ? [`More may be due in the files that could not be read: ${missing.join(', ')}.`] : [],
         ...warnings].map(text => paragraph(text, 'sg-note')),
+      element('div', {class: FOR_EVERYONE}, ...await explainIds(rows, answer)),
       ...warnOfConverted(rows).map(text => paragraph(text, `sg-note ${FOR_EVERYONE}`)),
       ...rows.flatMap(row => missingRulesNote(row.record) ?? []),
       element('div', {class: 'sg-buttons'},
@@ -212,7 +230,7 @@ export function records(tools) {
       try {
         const row = answer.copies.includes(one.file) ? null : {listed: one, record: await loadRecord(tools, one.answers)};
         dangers.push(row && await findDanger(row, answer));
-        rows.push(...row ? [row] : []);
+        rows.push(...row ? [{...row, danger: dangers.at(-1)}] : []);
       } catch (error) {
         if (!(error instanceof Rejected))
           throw error;

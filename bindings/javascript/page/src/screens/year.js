@@ -2,6 +2,7 @@
 // Overdue and upcoming work in the business unit's files.
 import {button, details, element} from '../elements.js';
 import {DOCX, saveBase64, saveWorkbook} from '../files.js';
+import {namedInFaults} from '../office/named-entries.js';
 import {office} from '../office/office.js';
 import {fill, labelled} from '../office/parts.js';
 import {conflictingAnswers, givenAnswers, questionsForm} from '../office/questions.js';
@@ -163,8 +164,11 @@ export const year = tools => officeScreen(tools, ({refresh, showError}) => {
     node: element('div', {}, overview, actions, settings.node, lists, more),
     below: blank,
     makeFields: settings.makeFields,
-    ask: () => askWithValidFilters(tools),
-    /** @param {Year | null} answer */
+    async ask() {
+      const answer = await askWithValidFilters(tools);
+      return answer.error ? answer : {...answer, named: await namedInFaults(answer.tables.faults, tools)};
+    },
+    /** @param {Year & {named: Node[]} | null} answer */
     show(answer) {
       shown = answer;
       blank.hidden = office.records.length > 0;
