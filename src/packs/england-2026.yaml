@@ -93,7 +93,7 @@ definitions:
     name: Notice that a child is in temporary accommodation
     says: >-
       a duty of the housing authority from 1 September 2026. With consent, it tells the child's school, GP and health
-      visitor within 14 days. libsafeguard does not track this
+      visitor within 14 days. This tool does not track this
     cite: {document: wellbeing-and-schools-act, section: section 11}
   sibling-contact:
     name: Contact with brothers and sisters
@@ -105,7 +105,7 @@ definitions:
     name: Duty to report child sexual abuse (not yet in force)
     says: >-
       a coming duty, known as mandatory reporting. Adults in certain work with children will have to tell the police or
-      the council about a suspected child sex offence. No start date had been set by 25 November 2026, so libsafeguard
+      the council about a suspected child sex offence. No start date had been set by 25 November 2026, so this tool
       does not apply it. Refer suspected sexual abuse to children's social care at once in any case
     cite: {document: crime-and-policing-act, section: sections 85 to 90 and 255}
 

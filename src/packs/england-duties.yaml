@@ -29,7 +29,7 @@ sources:
     title: Keeping Children Safe in Education 2025
     by: Department for Education
   common-practice:
-    title: libsafeguard's own advice
+    title: this tool's own advice
     note: This follows common practice. It is not in the law or the national guidance.
   sharing-advice:
     title: "Information sharing: advice for practitioners providing safeguarding services"

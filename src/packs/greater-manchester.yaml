@@ -33,14 +33,14 @@ sources:
   stockport-2017-18: {title: "Stockport Safeguarding Children Board, annual report 2017/18", published: 2018}
 status:
   reading: based only on references in other documents. It has not been checked against the regional policy itself
-  note: the stages and timescales are not included in libsafeguard
+  note: the stages and timescales are not included in this tool
 
 not-shown:
   escalation-policy:
     name: The Greater Manchester Escalation Policy
     says: >-
       this policy sets out the principles and steps for a disagreement between practitioners. The partnership now has
-      the role that it gives to the board. Its stages and timescales are not included in libsafeguard
+      the role that it gives to the board. Its stages and timescales are not included in this tool
     cite:
       - {document: escalation-policy}
       - {document: stockport-2019, section: Escalation and Dispute Resolution}
@@ -95,5 +95,5 @@ escalation:
         name: the Greater Manchester Escalation Policy
         says: >-
           This policy still applies to agencies in the region. Its stages and timescales are not included in
-          libsafeguard.
+          this tool.
         cite: {document: escalation-policy}

@@ -25,14 +25,14 @@ sources:
   cheshire-west-and-chester-2019: {title: "Cheshire West and Chester Safeguarding Children Partnership, arrangements", published: 2019-06}
 status:
   reading: based only on references in other documents. It has not been checked against the regional policy itself
-  note: the stages and timescales are not included in libsafeguard
+  note: the stages and timescales are not included in this tool
 
 not-shown:
   escalation-policy:
     name: The Pan-Cheshire Escalation Policy
     says: >-
       this policy sets out the principles and steps for a disagreement between practitioners. The partnership now has
-      the role that it gives to the board. Its stages and timescales are not included in libsafeguard
+      the role that it gives to the board. Its stages and timescales are not included in this tool
     cite:
       - {document: escalation-policy}
       - {document: cheshire-west-and-chester-2019, section: section 10}
@@ -60,5 +60,5 @@ escalation:
         name: the Pan-Cheshire Escalation Policy
         says: >-
           This policy still applies to agencies in the region. Its stages and timescales are not included in
-          libsafeguard.
+          this tool.
         cite: {document: escalation-policy}

@@ -127,7 +127,7 @@ set_lapsed_notice (SafeguardLayers *layers)
 
   safeguard_layers_take_notice (
       layers, g_strdup (safeguard_layers_get_area (layers)),
-      g_strdup_printf ("%s, and libsafeguard does not include newer ones. This answer uses the "
+      g_strdup_printf ("%s, and this tool does not include newer ones. This answer uses the "
                        "national duties and timescales in force on %s.",
                        ended, on));
 }
@@ -148,16 +148,16 @@ static void
 set_national_notice (SafeguardLayers *layers, const char *area, const char *why)
 {
   g_autofree char *name = safeguard_area_to_name (area);
-  char *notice
-      = safeguard_layers_wants_model (layers) && why == NULL && has_local_overlay (layers)
-            ? g_strdup_printf ("libsafeguard includes only some of %s's own rules.", name)
-        : safeguard_layers_wants_model (layers) && why == NULL
-            ? g_strdup_printf ("libsafeguard does not include %s's own arrangements.", name)
-        : safeguard_layers_wants_model (layers) ? g_strdup_printf ("%s.", why)
-        : why != NULL ? g_strdup_printf ("%s. This answer uses the national rules.", why)
-                      : g_strdup_printf ("libsafeguard does not include %s's own arrangements. "
-                                         "This answer uses the national rules.",
-                                         name);
+  char *notice = safeguard_layers_wants_model (layers) && why == NULL && has_local_overlay (layers)
+                     ? g_strdup_printf ("This tool includes only some of %s's own rules.", name)
+                 : safeguard_layers_wants_model (layers) && why == NULL
+                     ? g_strdup_printf ("This tool does not include %s's own arrangements.", name)
+                 : safeguard_layers_wants_model (layers) ? g_strdup_printf ("%s.", why)
+                 : why != NULL
+                     ? g_strdup_printf ("%s. This answer uses the national rules.", why)
+                     : g_strdup_printf ("This tool does not include %s's own arrangements. "
+                                        "This answer uses the national rules.",
+                                        name);
 
   safeguard_layers_take_notice (layers, g_strdup (area), notice);
 }
@@ -237,7 +237,7 @@ safeguard_catalogue_get_national_for (SafeguardCatalogue *self,
     {
       g_autofree char *called = safeguard_area_to_name (area);
       g_autofree char *why
-          = g_strdup_printf ("libsafeguard does not include a local rule for this in %s", called);
+          = g_strdup_printf ("This tool does not include a local rule for this in %s", called);
 
       return safeguard_policy_take_for_place (get_national (self, area, day, why, FALSE, error),
                                               place);
@@ -329,7 +329,7 @@ get_before (SafeguardCatalogue *self,
   g_autofree char *first = safeguard_day_number_to_short_text (
       first_day (safeguard_catalogue_peek_editions (self), area));
   g_autofree char *why
-      = g_strdup_printf ("libsafeguard includes %s's own arrangements only from %s", name, first);
+      = g_strdup_printf ("This tool includes %s's own arrangements only from %s", name, first);
 
   return get_national (self, area, day, why, with_model, error);
 }

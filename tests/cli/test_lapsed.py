@@ -82,7 +82,7 @@ class LapsedTest(CommandTest):
         for name in ('kingston-upon-hull', 'hull', 'Hull City Council'):
             with self.subTest(name=name):
                 first, shown = self.first_lines('assess', '--policy', name, *TODAY, concern)
-                self.assertIn("libsafeguard does not include Kingston upon Hull's own arrangements.", first)
+                self.assertIn("This tool does not include Kingston upon Hull's own arrangements.", first)
                 self.assertIn('IMMEDIATE DANGER', shown)
 
     def test_a_notice_that_programs_show_has_no_command(self):
@@ -201,7 +201,7 @@ class LapsedTest(CommandTest):
         status, _, err = self.run_command('may', '--policy', 'hull', *TODAY, 'executive', 'decide',
                                           'improvement', '--no-model')
         self.assertEqual(status, 1)
-        self.assertTrue(err.startswith("libsafeguard does not include Kingston upon Hull's own arrangements"), err)
+        self.assertTrue(err.startswith("This tool does not include Kingston upon Hull's own arrangements"), err)
 
     def test_an_event_that_only_the_old_rules_counted(self):
         incident = self.file('incident.json', INCIDENT.replace('authority-aware', 'partners-aware'))

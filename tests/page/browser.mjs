@@ -36,15 +36,20 @@ const SHORT_LIVED = ['--js-flags=--liftoff-only --wasm-lazy-validation'];
 export const launch = (options = []) => chromium.launch({
   executablePath: process.env.CHROMIUM ?? '/usr/bin/chromium', args: [...QUIET, ...options]});
 
-/** Runs in the page. Returns each text that has "null" or the like, or an entry's id that no entry on the screen is labelled with. */
+/**
+ * Runs in the page. Returns each text that has "null" or the like, or an entry's id that no entry on the screen is labelled with.
+ * Practitioners do not know the library's name, so their screens must not have that either.
+ */
 function findMeaninglessText() {
+  const isForPractitioners = /^#(concern|due|incident|disagreement)\b/.test(location.hash);
   const labelled = [...document.querySelectorAll('[data-entry]')].map(label => label.dataset.entry);
   const texts = document.createTreeWalker(document.getElementById('main') ?? document.body, NodeFilter.SHOW_TEXT);
   const found = [];
   while (texts.nextNode()) {
     const {data} = texts.currentNode;
     const ids = data.match(/(?<![\w-])e\d+(?![\w-])/g) ?? [];
-    if (/\b(null|undefined|NaN)\b|\[object /.test(data) || ids.some(id => !labelled.includes(id)))
+    if (/\b(null|undefined|NaN)\b|\[object /.test(data) || ids.some(id => !labelled.includes(id))
+      || isForPractitioners && data.includes('libsafeguard'))
       found.push(data);
   }
   return found;

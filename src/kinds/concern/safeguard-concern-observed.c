@@ -298,11 +298,10 @@ safeguard_observed_suggest (SafeguardResult *result,
       if (level == NULL
           || (own != NULL && safeguard_level_get_number (own) > safeguard_level_get_number (level)))
         g_set_object (&level, own);
-      g_ptr_array_add (reasons,
-                       g_strdup_printf ("%s (%s)%s", seen[i].says, date,
-                                        seen[i].row == NULL && is_model (&seen[i])
-                                            ? ". These numbers are libsafeguard's suggestion"
-                                            : ""));
+      g_ptr_array_add (reasons, g_strdup_printf ("%s (%s)%s", seen[i].says, date,
+                                                 seen[i].row == NULL && is_model (&seen[i])
+                                                     ? ". These numbers are this tool's suggestion"
+                                                     : ""));
     }
   g_ptr_array_add (reasons, NULL);
   safeguard_level_peek_texts (level)->reasons = (char **)g_ptr_array_free (reasons, FALSE);

@@ -8,7 +8,7 @@ area: model
 title: Model patterns (a suggestion)
 in-force: {from: 2023-12-15}
 sources:
-  model: {title: libsafeguard model patterns (a suggestion), by: the libsafeguard project, published: 2026-12-29}
+  model: {title: Model patterns (a suggestion), by: the libsafeguard project, published: 2026-12-29}
 status:
   reading: libsafeguard's own suggestions, which no practitioner has reviewed
 
