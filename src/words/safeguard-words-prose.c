@@ -7,6 +7,7 @@
 #include "safeguard-words-neutral-private.h"
 #include "safeguard-words-news-private.h"
 #include "safeguard-words-replies-private.h"
+#include "safeguard-words-told-private.h"
 
 #define PATTERN(name, pattern) static SafeguardPattern PATTERN_##name = NORMALISED (pattern);
 #include "lists/times.def"
@@ -191,8 +192,9 @@ safeguard_words_sound_recent (const char *text)
   return has (plain, &PATTERN_RECENTLY) || has (plain, &PATTERN_FURTHER);
 }
 
-gboolean
-safeguard_words_tell_of_harm (const char *text)
+/* Whether a sentence describes harm, and has @verb but not @unless, which may be NULL. */
+static gboolean
+has_disclosure (const char *text, SafeguardPattern *verb, SafeguardPattern *unless)
 {
   if (strlen (text) > SAFEGUARD_WORDS_MAX_LENGTH)
     return FALSE;
@@ -200,11 +202,23 @@ safeguard_words_tell_of_harm (const char *text)
   g_auto (GStrv) sentences = split_sentences (text);
 
   for (char **sentence = sentences; *sentence != NULL; sentence++)
-    if (says (*sentence, &PATTERN_TELLING)
+    if (says (*sentence, verb) && (unless == NULL || !says (*sentence, unless))
         && judge (read_text (*sentence)) != SAFEGUARD_PROSE_ROUTINE)
       return TRUE;
 
   return FALSE;
+}
+
+gboolean
+safeguard_words_tell_of_harm (const char *text)
+{
+  return has_disclosure (text, &PATTERN_TELLING, NULL);
+}
+
+gboolean
+safeguard_words_told_of_harm (const char *text)
+{
+  return has_disclosure (text, &PATTERN_TOLD, &PATTERN_LOOKING_BACK);
 }
 
 /* --- an incident */

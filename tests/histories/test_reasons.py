@@ -15,6 +15,7 @@ PLAN = (f'{KEEPER} neglect; referral-received; referral-decided; wait 2; child-s
         'assessment-completed; child-in-need-plan-began; wait 19; child-seen alone; tick')
 RAPE = 'She has told her teacher that her uncle rapes her.'
 NEGLECT = 'School reports that he comes in hungry and unwashed, and there is no food at home.'
+PAST = 'She told her teacher that her uncle raped her.'
 AGAIN = 'Yesterday she told her teacher that her uncle raped her last weekend.'
 NEGLECT_TODAY = 'The children were left alone last night, and there is no food in the house.'
 ENQUIRY = (f'{KEEPER} sexual-abuse; referral-received; referral-decided; strategy-discussion; child-seen alone; tick; '
@@ -125,11 +126,12 @@ class AnsweredReports(unittest.TestCase):
         for event in 'section-47-enquiry-completed', 'initial-conference-held', 'became-looked-after':
             with self.subTest(event):
                 self.assertFalse(is_checked(ENQUIRY, say(event, RAPE)))
+                self.assertFalse(is_checked(ENQUIRY, say(event, PAST)))
                 self.assertFalse(is_checked(ENQUIRY, say(event, f'{RAPE} There has been no further incident.')))
                 self.assertTrue(is_checked(ENQUIRY, say(event, AGAIN)))
                 self.assertTrue(is_checked(ENQUIRY, say(event, EXPLOITED)))
 
-    def test_once_a_plan_has_begun_a_disclosure_in_the_present_tense_is_news(self):
+    def test_once_a_plan_has_begun_a_disclosure_is_news(self):
         plan = (f'{ENQUIRY}; section-47-enquiry-completed; initial-conference-held; child-protection-plan-began; '
                 'wait 60')
         review = say('review-conference-held', RAPE)
@@ -137,9 +139,18 @@ class AnsweredReports(unittest.TestCase):
         self.assertTrue(is_checked(str(tick_check(play(plan, review))), 'wait 90', review))
         self.assertFalse(is_checked(plan, 'facts sexual-abuse; strategy-discussion; wait 9',
                                     say('section-47-enquiry-completed', RAPE)))
-        for words in ('She told her teacher that her uncle raped her.',
+        for words in PAST, 'On 28 April she disclosed that her uncle had raped her.':
+            self.assertTrue(is_checked(plan, say('review-conference-held', words)), words)
+        for words in ('In March she told her teacher that her uncle raped her.', f'{PAST} There has been no repeat.',
+                      'She originally disclosed that her uncle raped her.',
                       'She was raped by her uncle. She says that she likes her new school.'):
             self.assertFalse(is_checked(plan, say('review-conference-held', words)), words)
+
+    def test_early_help_and_closure_complete_the_response_too(self):
+        done = f'{ENQUIRY}; section-47-enquiry-completed conference=no; assessment-completed'
+        for ending in 'early-help-began', f'case-closed {APPROVED}':
+            with self.subTest(ending):
+                self.assertTrue(is_checked(done, ending, 'wait 60', say('went-missing', PAST)))
 
     def test_harm_that_only_reasons_describe_is_checked_once(self):
         discussed = f'{KEEPER}; referral-received; {say("strategy-discussion", RAPE)}'
@@ -149,6 +160,18 @@ class AnsweredReports(unittest.TestCase):
 
     def test_a_new_report_explains_the_second_disclosure(self):
         self.assertFalse(is_checked(PLAN, say('child-in-need-plan-ended', NEGLECT_TODAY), 'facts neglect'))
+
+
+class OtherRecords(unittest.TestCase):
+    def test_a_disclosure_in_the_past_tense_is_compared_with_what_the_record_is_about(self):
+        for kind, first, event in (('dispute', 'raised', 'escalated'), ('incident', 'authority-aware', 'criteria-met')):
+            for account, expected in ('She was raped by her uncle.', False), (NEGLECT, True), ('By email.', True):
+                with self.subTest(kind=kind, account=account):
+                    record = AREA.create(kind, 'r')
+                    record.add(first, at=TODAY - timedelta(2), reason=account)
+                    entry = record.add(event, reason=PAST)
+                    self.assertEqual(any(item.id.startswith('check-for-') and item.started_by == entry
+                                         for item in record.evaluate().checklist), expected)
 
 
 class EntriesWithNoRecordedTime(unittest.TestCase):
