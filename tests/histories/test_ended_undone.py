@@ -40,6 +40,17 @@ class Listing(unittest.TestCase):
             case = play(f'{COUNCIL} neglect', work, 'case-closed')
             self.assertEqual((case.view.status, case.ended), ('closed', []), work)
 
+    def test_leaving_care_after_13_weeks_names_the_assessment_of_needs(self):
+        """Earlier periods count towards the 13 weeks (Care Planning Regulations, regulation 40)."""
+        begin, end = 'became-looked-after', 'ceased-to-be-looked-after'
+        for moves, is_named in ((f'{begin}; wait 60', False), (f'{begin}; wait 90', False),
+                                (f'{begin}; wait 91', True), (f'{begin}; wait 200', True),
+                                (f'{begin}; wait 80; {end}; wait 20; {begin}; wait 30', True),
+                                (f'{begin}; wait 91; tick leaving-care-assessment', False)):
+            with self.subTest(moves):
+                case = play(f'{COUNCIL} date-of-birth=2008-12-01', moves, end)
+                self.assertEqual('leaving-care-assessment' in case.ended, is_named)
+
     def test_an_ending_does_not_replace_work_that_was_under_way_or_late(self):
         for steps, moves in (
                 (['assessment'], 'referral-received; strategy-discussion enquiry=no; child-seen; case-closed'),

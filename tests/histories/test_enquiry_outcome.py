@@ -28,6 +28,16 @@ class Outcome(unittest.TestCase):
                 self.assertIn('assessment', case.view.steps)
                 self.assertEqual('initial-conference' in case.view.steps, is_due)
 
+    def test_a_school_is_told_that_a_conference_follows_once_that_is_decided(self):
+        school = 'facts record-keeper=teacher abuse; referral-sent; strategy-discussion; tick'
+        maybe, certain = 'If a conference is called', 'A child protection conference will be held'
+        for moves, expected in ((DONE, {maybe}), (YES, {certain}), (f'{NO}; {YES}', {certain}), (NO, set()),
+                                (f'{YES} id=e; retract e; {DONE}', {maybe}), (f'{YES}; conference-not-required', set()),
+                                (f'{YES}; initial-conference-held', set())):
+            with self.subTest(moves):
+                said = ' '.join(notices(play(school, moves)))
+                self.assertEqual({words for words in (maybe, certain) if words in said}, expected)
+
     def test_it_does_what_two_entries_did(self):
         for before in ENQUIRY, REPORT, f'{ENQUIRY}; assessment-completed', f'{ENQUIRY}; facts sexual-abuse':
             for after in '', 'case-closed':

@@ -45,6 +45,7 @@ notices:
   extension-may-continue: [COUNCIL; emergency-protection-order-made; wait 5; emergency-protection-order-extended; wait 12]
   discharge: [SCHOOL non-accidental-injury seen-at-hospital; referral-sent; referral-decided]
   conference-report: [SCHOOL; strategy-discussion; section-47-enquiry-completed]
+  conference-follows: [SCHOOL; strategy-discussion; section-47-enquiry-completed conference=yes]
   follow-up-challenge: [SCHOOL abuse; referral-sent; no-further-action; tick challenge-decision]
   return-not-recorded: [COUNCIL; went-missing; tick; tick; case-closed covers=e2 approved-by=manager reason=Agreed]
   keeper-ignored: [COUNCIL; referral-received; SCHOOL reporter=teacher]
