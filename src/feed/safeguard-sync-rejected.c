@@ -258,7 +258,7 @@ read_value (News *self, const SafeguardNode *value)
       self->has_doubt |= is_stray && find_fact (self, value->text) != NULL;
     }
   else if (is_stray && is_facts && self->form != NULL)
-    g_ptr_array_add (self->unread, UNKNOWN_FACT);
+    g_ptr_array_add (self->unread, (gpointer)UNKNOWN_FACT);
   else
     self->has_doubt |= is_stray && self->old == NULL;
 }
