@@ -95,6 +95,40 @@ class BookingsTest(unittest.TestCase):
         record.add('step-booked', step=CONFERENCE, cancelled=True)
         self.assertEqual(booked_events(record)[uid], ('20261022', True))
 
+    def test_work_that_starts_after_a_refusal_inherits_no_booking(self):
+        for is_refused in False, True:
+            record = AREA.create('concern')
+            record.add('facts', at='2026-10-05', record_keeper='social-worker', age=9)
+            record.add('referral-received', at='2026-10-05')
+            book(record, '2026-10-23', step='initial-conference-held', at='2026-10-06')
+            if is_refused:
+                record.add('no-further-action', at='2026-10-07')
+            record.add('referral-received', at='2026-10-12')
+            record.add('strategy-discussion', at='2026-10-13', enquiry=True)
+            self.assertEqual('Booked for' in find(record.evaluate(), CONFERENCE).to_do_label, not is_refused)
+
+    def test_a_meeting_does_not_use_up_the_booking_that_it_makes_for_the_next(self):
+        for held, is_booked in ('2026-10-14', True), ('2026-10-15', False):
+            record = AREA.create('concern')
+            record.add('facts', at='2026-09-01', record_keeper='social-worker', age=9)
+            record.add('child-in-need-plan-began', at='2026-09-01')
+            book(record, '2026-12-11', step='child-in-need-review-held', at='2026-10-14')
+            record.add('child-in-need-review-held', at=held)
+            review, = (item for item in record.evaluate().checklist
+                       if item.act == 'child-in-need-review-held' and item.state == 'due')
+            self.assertEqual('Booked for' in review.to_do_label, is_booked, held)
+
+    def test_a_booking_can_miss_a_deadline_by_an_hour(self):
+        """The return home interview is due within 72 hours."""
+        for when, is_late in ('2026-10-17T09:00', False), ('2026-10-17T11:00', True):
+            record = AREA.create('concern')
+            record.add('facts', at='2026-10-13', record_keeper='social-worker', age=14)
+            record.add('went-missing', at='2026-10-13T20:00')
+            record.add('child-found-or-returned', at='2026-10-14T10:00')
+            book(record, when, step='return-home-interview-held')
+            self.assertEqual(any('after the due date' in notice for notice in record.evaluate().summary.notices),
+                             is_late, when)
+
     def test_a_booking_adds_no_row(self):
         record = before_conference('social-worker')
         before = [(row['checklist_id'], row['due']) for row in AREA.list_due([record])]
