@@ -121,6 +121,22 @@ class Decisions(unittest.TestCase):
         self.assertEqual([topics(split, agreed, period=f'2026-27 Q{number}') for number in (1, 2, 3)],
                          [['votes'], ['votes'], []])
 
+    def test_a_decision_without_a_quorum_does_not_settle_a_split_vote_in_a_sheet(self):
+        sheet = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()), 'decisions.csv')
+        sheet.write_text('Ref,Date,Group,Decision,In favour,Against\n'
+                         'D1,09/06/2026,Executive,Approve the budget,Council; Health,Police\n')
+        for present, is_split in (PARTNERS, False), (PARTNERS[:2], True):
+            later = meet('2026-11-10', present)
+            later.add('decision', at='2026-11-10', what='Approve the budget')
+            self.assertEqual('votes' in topics(sheet, later), is_split, present)
+
+    def test_a_split_vote_is_not_named_by_its_agenda_item(self):
+        meeting = meet('2026-10-13')
+        meeting.add('vote', {'at': '2026-10-13', 'decision': 'decision', 'item': f'Visit {NAME}',
+                             'local-authority': 'yes', 'health': 'no', 'police': 'no'})
+        self.assertEqual(topics(meeting), ['votes'])
+        self.assertNotIn(NAME, read(meeting))
+
     def test_an_abstention_is_not_called_a_vote_against(self):
         (topic, text), = points(vote('2026-06-09', 'abstain'))
         self.assertEqual(topic, 'votes')
@@ -157,6 +173,14 @@ class Decisions(unittest.TestCase):
             self.assertNotIn('police', text)
             self.assertNotRegex(read(meeting, area=area), f'19 Oct|{NAME}')
 
+    def test_a_breach_at_a_rapid_review_panel_is_not_shown(self):
+        area = open_area(self, 'governance:\n  votes:\n    plan: {name: The plan, voters: [local-authority, health], '
+                               'rows: [{id: all, when: otherwise, then: carried}]}\n')
+        for body, is_shown in ('executive', True), ('rapid-review-panel', False):
+            meeting = vote('2026-10-19', 'yes', 'plan', body=body, area=area)
+            self.assertIn('vote-without-right', [finding.code for finding in meeting.evaluate().findings])
+            self.assertEqual('meetings' in topics(meeting, area=area), is_shown, body)
+
     def test_a_conference_is_not_the_boards_business(self):
         self.assertEqual(points(decide('2026-10-19', PARTNERS[:1], 'child-protection-conference')), [])
 
@@ -178,7 +202,7 @@ class Money(unittest.TestCase):
         self.assertIn('contributions-agreed/2026-27', [row['checklist_id'] for row in AREA.list_due([fund])])
         self.assertIn('Agree the contributions for 2026-27', [row['what'] for row in AREA.year([fund]).table('tasks')])
         self.assertEqual(topics(fund), ['budget'])
-        self.assertEqual(topics(fund, period='2026-02'), [])
+        self.assertEqual([topics(fund, period=month) for month in ('2026-02', '2026-03')], [[], ['budget']])
         fund.add('contributions-agreed', at='2026-11-02', year='2026-27')
         self.assertEqual((topics(fund), state('2027-01-08')), ([], 'done'))
 

@@ -128,6 +128,14 @@ class Absence(unittest.TestCase):
                 record.update_from(confirming())
                 self.assertEqual((outcomes(record), tasks(record)), (['referred'], ['refer-decision/d']))
 
+    def test_a_vote_with_an_abstention_does_not_wait_for_a_majority(self):
+        area = adopt('''{votes: {plan: {name: The plan, voters: partners, rows: [
+            {id: most, when: {"yes": {at-least: {count: 2, of: [partners]}}}, then: carried},
+            {id: split, when: otherwise, then: referred, to: lead-safeguarding-partners}]}}}''')
+        record = without_quorum('vote', {'decision': 'plan', **PRESENT, 'health': 'abstain', 'police': 'absent'},
+                                area=area)
+        self.assertEqual((outcomes(record), tasks(record)), (['referred'], ['refer-decision/d']))
+
     def test_a_vote_on_notifying_never_waits(self):
         record = hold({'B': 'health', 'C': 'police'})
         record.add('vote', id='d', decision='notify-serious-incident', **{**AGREED, 'local_authority': 'absent'})
