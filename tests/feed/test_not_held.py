@@ -214,6 +214,11 @@ class NewsTest(unittest.TestCase):
                       if row['checklist_id']}
             self.assertIn('make-safe', listed, ago)
 
+    def test_a_report_that_moves_to_a_later_date_is_news_only_in_the_last_92_days(self):
+        for ago, is_news in (92, True), (93, False):
+            feed = fed_earlier(OLD_PLAN, f'200 {ABUSE}', ago=20).send(OLD_PLAN, f'{ago} {ABUSE}')
+            self.assertEqual(feed.pressing & PROTECTION, PROTECTION if is_news else set(), ago)
+
     def test_a_first_load_has_news_only_if_it_was_recorded_lately(self):
         self.assertEqual(loaded_today(OLD_PLAN, f'9 {ABUSE}', live=0).pressing, set())
         self.assertLessEqual(PROTECTION, loaded_today(OLD_PLAN, f'9 {ABUSE} recorded={day(1)}', live=0).pressing)
