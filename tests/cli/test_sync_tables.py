@@ -485,6 +485,20 @@ class ChangesTest(TablesTest):
         self.assertEqual(self.merge('001006', born='2015-03-09', status=1)['merged'], [])
         self.assertIn(('001003', 'assessment'), self.list_work(TUESDAY))
 
+    def test_nor_is_a_child_who_lacks_a_row_that_protects_the_deleted_one(self):
+        self.add('missing', '67,001003,2026-11-08,Missing,,,')
+        self.assertEqual(self.merge('001006', status=1)['merged'], [])
+        self.assertIn(('001003', 'report-missing'), self.list_work(TUESDAY))
+
+    def test_a_word_at_the_start_of_a_value_is_not_a_code(self):
+        """The national code A means that the child is away, and is not missing."""
+        for value, is_missing in ("A friend's house", True), ('A - With a friend', False):
+            shutil.rmtree(self.folder / 'cases', ignore_errors=True)
+            self.set('missing', '66', 'episode_type', value)
+            self.write()
+            self.run_command(*self.make_command())
+            self.assertEqual('went-missing' in self.list_types('001004').values(), is_missing, value)
+
     def test_reallocation(self):
         self.load()
         self.set('involvements', '73', 'end_date', MONDAY)

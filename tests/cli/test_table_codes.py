@@ -179,6 +179,16 @@ class CodesTest(CouncilTest):
         self.assertEqual([states['initial-health-assessment'], states['looked-after-later-review']],
                          ['today', 'overdue'])
 
+    def test_an_unknown_status_ends_no_emergency_power(self):
+        for child, later in ('unknown', 'Respite'), ('known', 'V2'):
+            self.refer(child, 30)
+            self.add('cla_episodes', child, 2, 'S', '', '', 2)
+            self.add('legal_status', child, 2, '', 'L1')
+            self.add('legal_status', child, 1, '', later)
+        self.load()
+        self.assertEqual([any(row['type'] == 'police-protection-ended' for row in self.read_rows(child).values())
+                          for child in ('unknown', 'known')], [False, True])
+
     def test_joining_episodes_loses_no_work(self):
         self.look_after('A', episodes=[(400, 'S', 103, 'E4A'), (100, 'S', '', '')])
         self.look_after('ended', episodes=[(400, 'S', 100, 'X1'), (100, 'L', 20, 'E4A')])
@@ -279,6 +289,15 @@ class CodesTest(CouncilTest):
             self.assertEqual(self.load()['held'], [])
             self.assertIn(work, self.read_unchecked())
         self.assertFalse([row for row in self.read_list() if row[2] == 'overdue'])
+
+    def test_a_finished_child_gets_a_corrected_legacy_id(self):
+        self.refer('A', 300, legacy_id='P1')
+        self.rows['cin_episodes'][-1][-1] = self.rows['involvements'][-1][2] = 270
+        self.load()
+        self.assertIn('\nA.json ', (self.folder / 'cases/.last-night/.finished-leeds-concern').read_text())
+        self.rows['person'][-1][-1] = 'P2'
+        self.load()
+        self.assertEqual(self.read_stored('A')['x-shown-id'], 'P2')
 
     def test_only_a_unique_legacy_id_is_shown(self):
         given = {'A': 'P1', 'B': 'P2', 'C': 'P2', 'D': 'A'}
