@@ -103,6 +103,13 @@ class Blanks(unittest.TestCase):
                 self.assertNotEqual(case.then(f'correct r {name}={value}').view, case.view)
                 self.assertNotEqual(case.then('retract r').view, case.view)
 
+    def test_a_blank_cannot_hide_that_a_decision_was_a_parents(self):
+        record = play(f'{COUNCIL} neglect id=a', 'referral-received',
+                      'report-decided covers=a outcome=already-known reason=Known by=parent id=r').record
+        with self.assertRaisesRegex(Error, "field 'by'"):
+            record.correct('r', 'Typo', by='')
+        self.assertIn('decide-on-harm', list_protection(record)[2])
+
     def test_a_harmless_blank_can_come_with_an_explicit_change(self):
         record = play('facts record-keeper=teacher age=4 neglect; '
                       'referral-details consent=not-safe strengths=Football id=r').record

@@ -124,6 +124,11 @@ class Cells(unittest.TestCase):
                 with self.subTest(kind=kind, heading=heading, cell=cell):
                     self.assertEqual(read(kind, heading, cell), (read(kind, heading, plain)[0], False, False))
 
+    def test_a_comma_separates_thousands_only_after_a_proper_first_group(self):
+        place = 'figures', '2025-26 Q3'
+        for slip in '1090,450', '0,450':
+            self.assertEqual(read(*place, slip)[:2], (read(*place, '')[0], True), slip)
+
     def test_a_file_with_semicolons_has_decimal_commas(self):
         for place in ('figures', '2025-26 Q3'), ('fund', 'out'):
             self.assertEqual(read(*place, '19,5', ';'), read(*place, '19.5'))
