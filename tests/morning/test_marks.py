@@ -259,6 +259,14 @@ class Rows(Twins):
         self.night(gap=10)
         self.assertEqual(self.list_marked(), set(FINISHED) - {'done-05'})
 
+    def test_a_record_has_no_mark_while_a_correction_is_news(self):
+        self.rows['done-05'][3] = self.rows['done-05'][3].replace('2026-03-04', '2026-03-05')
+        self.assertEqual(self.night(gap=1)['changed'], 1)
+        self.night(gap=7)
+        self.assertEqual(self.list_marked(), set(FINISHED) - {'done-05'})
+        self.night(gap=1)
+        self.assertEqual(self.list_marked(), set(FINISHED))
+
     def test_a_lost_closure_reopens_the_case(self):
         self.stamp()
         del self.rows['done-05'][-2:]
