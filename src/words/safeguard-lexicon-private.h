@@ -261,7 +261,7 @@ int safeguard_words_find_stem (const SafeguardLexicon *lexicon, const char *word
 void safeguard_words_unlabel_witnesses (SafeguardWords *self);
 /* The length in words of that class's match at @word, or 0. */
 guint safeguard_words_measure (const SafeguardWords *self, guint word, SafeguardWordClass label);
-/* Where @text is among sorted @texts; -1: nowhere. */
+/* The place of @text in @texts, which must have slots, or -1. */
 int safeguard_texts_find (const SafeguardTexts *texts, const char *text);
 
 /* --- matches */
