@@ -92,8 +92,9 @@ def write_contacts(file: Path, size: int) -> Path:
 
 
 def contacts(folder: Path) -> Iterator[Job]:
-    yield Job('policy impact, 20000 contacts', ('policy', 'impact', 'stockport-2017', 'stockport-2019', '--facts',
-                                                write_contacts(folder / 'contacts.jsonl', 20_000)))
+    for size in (4_000, 20_000):
+        yield Job(f'policy impact, {size} contacts', ('policy', 'impact', 'stockport-2017', 'stockport-2019', '--facts',
+                                                      write_contacts(folder / 'contacts.jsonl', size)))
 
 
 def indicators(folder: Path) -> Iterator[Job]:

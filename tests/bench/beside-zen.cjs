@@ -14,14 +14,14 @@ async function seconds(work) {
   return Object.values(process.cpuUsage(before)).reduce((sum, part) => sum + part) / 1e6;
 }
 
-/** The jobs take turns, so that they meet the same load. The early rounds let the compiler of Node.js settle. */
-async function timeFastest(jobs, nRounds) {
-  const least = {};
+/** The jobs take turns, so that they meet the same load. The first round includes the work of Node.js's compiler. */
+async function timeRounds(jobs, nRounds) {
+  const times = {};
   for (let round = 0; round < nRounds; round++) {
     for (const [name, work] of Object.entries(jobs).filter(([, job]) => job))
-      least[name] = Math.min(least[name] ?? Infinity, await seconds(work));
+      (times[name] ??= []).push(await seconds(work));
   }
-  return least;
+  return times;
 }
 
 /** Returns null if the package is not installed. */
@@ -68,7 +68,7 @@ async function timeConcerns(facts, cases, nRounds) {
     Object.fromEntries([...present.map(fact => [fact, true]), ...absent.map(fact => [fact, false]), ['age', age]]));
   const rows = forms.map(form =>
     Object.fromEntries(Object.entries(form).map(([key, value]) => [key.replaceAll('-', '_'), value])));
-  return timeFastest({
+  return timeRounds({
     'ZEN': decision && (async () => {
       for (const row of rows)
         assert.ok((await decision.evaluate(row)).result.level);

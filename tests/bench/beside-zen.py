@@ -75,16 +75,22 @@ def time_fund(n):
     return seconds(add), seconds(evaluate)
 
 
+def show(title, times):
+    print(title)
+    for name, each in times.items():
+        peers = [peer for peer in PEERS if peer in times and name == 'the level, Node.js']
+        ratios = ''.join(f'  {each / times[peer]:.2f} times {peer}' for peer in peers)
+        print(f'  {name:22} {each / N_CASES * 1e6:6.1f} us{ratios}')
+
+
 def main():
     area, dice = Area.open('leeds'), random.Random(46)
     cases = [make_case(dice) for _ in range(N_CASES)]
-    least = in_node(facts=FACTS, cases=cases, nRounds=ROUNDS)
+    times = in_node(facts=FACTS, cases=cases, nRounds=ROUNDS)
     for name, work in ('the level, Python', find_levels), ('the headline, Python', read_headlines):
-        least[name] = min(seconds(lambda: work(area, cases)) for _ in range(ROUNDS))
-    for name, each in least.items():
-        peers = [peer for peer in PEERS if peer in least and name == 'the level, Node.js']
-        ratios = ''.join(f'  {each / least[peer]:.2f} times {peer}' for peer in peers)
-        print(f'{name:22} {each / N_CASES * 1e6:6.1f} us{ratios}')
+        times[name] = [seconds(lambda: work(area, cases)) for _ in range(ROUNDS)]
+    show('The first round', {name: rounds[0] for name, rounds in times.items()})
+    show('The fastest round', {name: min(rounds) for name, rounds in times.items()})
     for n in (10_000, 100_000):
         for name, (add, evaluate) in (('Python', time_fund(n)), ('Node.js', in_node(fund=n))):
             print(f'a fund of {n:7,} events, {name:8} add {add:5.2f} s, load and evaluate {evaluate:5.2f} s')
