@@ -64,7 +64,7 @@ export function showAllRows() {
  * A table of which the first rows are shown, until somebody wants more.
  * @template Item
  * @param {{columns: Column[], cells: (item: Item) => string[], labelledby: string, order?: string, list?: string}} options
- *   `order` is said behind how many are shown; `list` is a class of the table. With `sg-stacked`, a phone shows each row's cells one below another
+ *   `order` is said behind how many are shown; `list` is a class of the table. With `sg-stacked`, a narrow screen shows each row's cells one below another
  */
 export function longTable({columns, cells, labelledby, order = '', list = 'sg-list'}) {
   const body = element('tbody', {class: 'govuk-table__body'});
