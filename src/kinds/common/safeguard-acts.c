@@ -46,7 +46,8 @@ safeguard_acts_reject (const SafeguardProcedure *procedure, const char *type, GE
 {
   const char *nearest = NULL;
 
-  if (procedure != NULL && safeguard_field_name_safely (type) != NULL)
+  /* Adding a note asks whether there is such an act, and needs no suggestion. */
+  if (error != NULL && procedure != NULL && safeguard_field_name_safely (type) != NULL)
     {
       nearest = safeguard_procedure_match_act (procedure, type, NULL);
       if (nearest == NULL)
