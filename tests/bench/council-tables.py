@@ -87,11 +87,16 @@ def show(program, top, cases):
                '--csv')
 
 
+def count_caseload(program, top):
+    return run(program, 'caseload', *sorted((top / str(NEXT_DAY)).glob('*.csv')), '--area', 'rutland', '--json')
+
+
 def time_programs(programs, top):
     """Each job is run by one program straight after the other. Returns the first's time for a night and a list."""
     jobs = {'first load': lambda program, cases: sync(program, top, cases, FIRST_DAY),
             'night': lambda program, cases: sync(program, top, cases, NEXT_DAY),
-            'list': lambda program, cases: show(program, top, cases)}
+            'list': lambda program, cases: show(program, top, cases),
+            'caseload': lambda program, _: count_caseload(program, top)}
     results = {}
     for name, job in jobs.items():
         results[name], *others = [job(program, f'cases-{number}') for number, program in enumerate(programs)]
