@@ -2,16 +2,19 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Finds the tests that some names stand for, and what must be built to run them.
 
-Usage: choose_tests.py tests|targets BUILD-FOLDER NAME...
+Usage: choose_tests.py tests|targets BUILD-FOLDER NAME... [MESON-OPTION...]
 
 A name is a group in tests/groups.toml, or else a test. It prints one test or one Ninja target per line.
+It leaves out what the options --suite and --no-suite would, because newer versions of Meson reject those names.
 """
+import argparse
 import json
 import os
 import pathlib
 import sys
 import tomllib
 from fnmatch import fnmatchcase
+from itertools import takewhile
 from typing import Any
 
 GROUPS = pathlib.Path(__file__).resolve().parent.parent / 'tests' / 'groups.toml'
@@ -71,6 +74,15 @@ def choose(names: list[str], tests: list[Test]) -> list[Test]:
     return [test for test in tests if test['name'] in chosen]
 
 
+def in_suites(tests: list[Test], options: list[str]) -> list[Test]:
+    parser = argparse.ArgumentParser(add_help=False, allow_abbrev=False)
+    parser.add_argument('--suite', action='append', default=[])
+    parser.add_argument('--no-suite', action='append', default=[])
+    given, _ = parser.parse_known_args(options)
+    return [test for test in tests
+            if suites(test).isdisjoint(given.no_suite) and (not given.suite or suites(test) & set(given.suite))]
+
+
 def targets(folder: str, tests: list[Test]) -> list[str]:
     needed = {target for test in tests for target in test['depends']}
     paths = {target['id']: os.path.relpath(target['filename'][0], os.path.realpath(folder))
@@ -78,12 +90,15 @@ def targets(folder: str, tests: list[Test]) -> list[str]:
     return [path for target, path in paths.items() if target in needed or path == CLOCK]
 
 
-def main(wanted: str, folder: str, *names: str) -> None:
+def main(wanted: str, folder: str, *arguments: str) -> None:
+    names = list(takewhile(lambda argument: not argument.startswith('-'), arguments))
     try:
-        tests = choose(list(names), introspect(folder, 'tests'))
+        tests = in_suites(choose(names, introspect(folder, 'tests')), list(arguments[len(names):]))
     except NoSuchTest as name:
         sys.exit(f'run: no such test: {name}. Name a subject, a module or another group from tests/groups.toml. '
                  f'To list the tests, run: meson test -C {folder} --setup everything --list')
+    if not tests:
+        sys.exit('run: this command leaves out all the tests that you named')
     for line in targets(folder, tests) if wanted == 'targets' else [test['name'] for test in tests]:
         print(line)
 

@@ -32,9 +32,9 @@ build_and_test() {
   else
     # The lists of tests and targets are out of date if a meson.build has changed.
     ninja -C "$folder" build.ninja >&2
-    lines=$(python3 .ci/choose_tests.py tests "$folder" "${names[@]}")
+    lines=$(python3 .ci/choose_tests.py tests "$folder" "${names[@]}" "$@")
     mapfile -t tests <<<"$lines"
-    lines=$(python3 .ci/choose_tests.py targets "$folder" "${names[@]}")
+    lines=$(python3 .ci/choose_tests.py targets "$folder" "${names[@]}" "$@")
     mapfile -t targets <<<"$lines"
     [ -z "$lines" ] || ninja -C "$folder" "${targets[@]}"
   fi

@@ -90,10 +90,10 @@ class CiTest(unittest.TestCase):
         self.call('.ci/run')
         self.assertEqual(self.calls()[:3], ['install-packages running languages testing', 'test', 'test remaining'])
 
-    def test_only_the_short_suite_runs_years_ahead(self):
+    def test_only_the_usual_tests_run_years_ahead(self):
         self.call('.ci/run')
-        now, ahead, *others = map(int, (self.clone / 'years.txt').read_text().split())
-        self.assertEqual((ahead - now, set(others)), (5, {now}))
+        now, quick, remaining, *others = map(int, (self.clone / 'years.txt').read_text().split())
+        self.assertEqual((quick - now, remaining - now, set(others)), (5, 5, {now}))
 
     def test_a_release_fails_if_a_current_glib_does(self):
         self.assertEqual(self.call('.ci/release-check', breaks='test-glib')[0], 1)

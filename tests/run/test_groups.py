@@ -59,6 +59,11 @@ class Groups(unittest.TestCase):
         self.assertEqual({path for path in built('feed-sync') if not path.startswith('src/libsafeguard-1.so')},
                          {choose_tests.CLOCK})
 
+    def test_a_suite_that_is_left_out_is_not_named(self):
+        tests = choose_tests.choose(['day-numbers', 'feed-sync'], TESTS)
+        for options, expected in ((['--no-suite', 'languages', '-v'], 'day-numbers'), (['--suite=feed'], 'feed-sync')):
+            self.assertEqual([test['name'] for test in choose_tests.in_suites(tests, options)], [expected])
+
     def test_an_unknown_name_is_rejected_among_known_ones(self):
         with self.assertRaises(choose_tests.NoSuchTest):
             named('feed', 'feeed')
