@@ -202,9 +202,13 @@ has_disclosure (const char *text, SafeguardPattern *verb, SafeguardPattern *unle
   g_auto (GStrv) sentences = split_sentences (text);
 
   for (char **sentence = sentences; *sentence != NULL; sentence++)
-    if (says (*sentence, verb) && (unless == NULL || !says (*sentence, unless))
-        && judge (read_text (*sentence)) != SAFEGUARD_PROSE_ROUTINE)
-      return TRUE;
+    {
+      g_autofree char *plain = blank_out (normalise (*sentence), &PATTERN_AS_ADJECTIVE);
+
+      if (has (plain, verb) && (unless == NULL || !has (plain, unless))
+          && judge (read_text (*sentence)) != SAFEGUARD_PROSE_ROUTINE)
+        return TRUE;
+    }
 
   return FALSE;
 }

@@ -21,6 +21,8 @@ NEGLECT_TODAY = 'The children were left alone last night, and there is no food i
 ENQUIRY = (f'{KEEPER} sexual-abuse; referral-received; referral-decided; strategy-discussion; child-seen alone; tick; '
            'wait 9')
 BELT = 'He told his teacher that dad hit him with a belt.'
+RAPED = 'She was raped by her uncle.'
+INJURY = 'The child was admitted to hospital with a serious head injury.'
 EXPLOITED = 'He was found in another town carrying drugs for older men.'
 TODAY = date(2026, 12, 10)
 AREA = safeguard.Area.open('kent', now=f'{TODAY}T12:00')
@@ -143,6 +145,8 @@ class AnsweredReports(unittest.TestCase):
             self.assertTrue(is_checked(plan, say('review-conference-held', words)), words)
         for words in ('In March she told her teacher that her uncle raped her.', f'{PAST} There has been no repeat.',
                       'She originally disclosed that her uncle raped her.',
+                      'The plan continues because of the alleged sexual abuse by her uncle.',
+                      'The plan continues because of alleged sexual abuse by her uncle.',
                       'She was raped by her uncle. She says that she likes her new school.'):
             self.assertFalse(is_checked(plan, say('review-conference-held', words)), words)
 
@@ -162,16 +166,59 @@ class AnsweredReports(unittest.TestCase):
         self.assertFalse(is_checked(PLAN, say('child-in-need-plan-ended', NEGLECT_TODAY), 'facts neglect'))
 
 
+def is_checked_after(kind, account, words):
+    first, event = {'dispute': ('raised', 'escalated'), 'incident': ('authority-aware', 'criteria-met')}[kind]
+    record = AREA.create(kind, 'r')
+    record.add(first, at=TODAY - timedelta(2), reason=account)
+    entry = record.add(event, reason=words)
+    return any(item.id.startswith('check-for-') and item.started_by == entry for item in record.evaluate().checklist)
+
+
 class OtherRecords(unittest.TestCase):
+    def expect(self, expected, account, *texts, kinds=('dispute', 'incident')):
+        for kind in kinds:
+            for words in texts:
+                with self.subTest(kind=kind, account=account, words=words):
+                    self.assertEqual(is_checked_after(kind, account, words), expected)
+
     def test_a_disclosure_in_the_past_tense_is_compared_with_what_the_record_is_about(self):
-        for kind, first, event in (('dispute', 'raised', 'escalated'), ('incident', 'authority-aware', 'criteria-met')):
-            for account, expected in ('She was raped by her uncle.', False), (NEGLECT, True), ('By email.', True):
-                with self.subTest(kind=kind, account=account):
-                    record = AREA.create(kind, 'r')
-                    record.add(first, at=TODAY - timedelta(2), reason=account)
-                    entry = record.add(event, reason=PAST)
-                    self.assertEqual(any(item.id.startswith('check-for-') and item.started_by == entry
-                                         for item in record.evaluate().checklist), expected)
+        for account, expected in (RAPED, False), (NEGLECT, True), ('By email.', True):
+            self.expect(expected, account, PAST)
+
+    def test_other_harm_does_not_explain_general_harm(self):
+        for account in RAPED, PAST, NEGLECT, INJURY, 'She disclosed sexual abuse by her uncle.':
+            self.expect(True, account, BELT, 'He said he was being exploited.')
+        self.expect(True, RAPED, f'{PAST} She said that dad hit her with a belt.')
+
+    def test_the_same_harm_explains_general_harm(self):
+        for account in BELT, 'Dad hit him with a belt.':
+            self.expect(False, account, BELT)
+        self.expect(False, RAPED, 'She disclosed sexual abuse by her uncle.')
+
+    def test_the_alleged_abuse_is_not_a_disclosure(self):
+        account = 'We disagree with the decision to close the case.'
+        self.expect(False, account, 'The alleged physical abuse was not investigated.',
+                    'The reported physical abuse was not investigated.')
+        self.expect(True, account, 'She alleged physical abuse by her father.',
+                    'The police informed us of an alleged rape by her uncle.',
+                    'She said that the alleged abuser raped her.')
+
+    def test_a_finding_about_an_incidents_injury_is_not_a_disclosure(self):
+        findings = ('The hospital reported a fractured skull and abuse is suspected.',
+                    'The paediatrician said the injuries were non-accidental.',
+                    'The doctor says that the injuries were non-accidental.')
+        self.expect(False, INJURY, *findings, kinds=['incident'])
+        self.expect(True, INJURY, *findings, kinds=['dispute'])
+        self.expect(True, NEGLECT, *findings)
+
+    def test_a_clinician_can_pass_on_a_disclosure_or_find_other_harm(self):
+        self.expect(True, INJURY, 'The doctor said that she told him that dad hit her with a belt.',
+                    'The teacher reported that he said that dad hit him with a belt.',
+                    'The doctor said that he described being hit with a belt, which left bruises.',
+                    'The doctor said that dad hit him with a belt and left bruises.',
+                    'The doctor said that her injuries show that she had been raped.',
+                    f'The paediatrician said the injuries were non-accidental. {BELT}',
+                    f'The paediatrician said the injuries were non-accidental. {RAPE}')
 
 
 class EntriesWithNoRecordedTime(unittest.TestCase):
