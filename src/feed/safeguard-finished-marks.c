@@ -36,9 +36,8 @@ struct _SafeguardFinishedMarks
   GPtrArray *texts; /* that the marks point into */
 };
 
-/* A digest only has to show a change, and MD5 takes a third of the time of SHA-256. Two texts with
- * one digest must both be written for the purpose, so that could hide only its author's own edit.
- */
+/* A digest only has to show a change, and MD5 is much quicker than SHA-256. A stronger digest would
+ * protect nothing, because anyone who can edit a record can edit its mark too. */
 char *
 safeguard_finished_make_digest (const char *text, gsize length)
 {
