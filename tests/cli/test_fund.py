@@ -29,6 +29,21 @@ class Fund(CommandTest):
         self.assertEqual((result['income_total'], result['expenditure_total']),
                          (16678900, 16678900))
 
+    def test_text_read_is_ignored_only_as_the_library_writes_it(self):
+        paid = {'type': 'received', 'at': '2017-04-30', 'from': 'police', 'pence': 500}
+        for value in ({'note': 'routine'}, 'anything', ['routine'], {'note': 1}, {'note': {'a': 'b'}}):
+            with self.subTest(value):
+                entries = [{**paid, 'text-read': value}]
+                words = ('fund', 'statement', *YEAR, self.file('plain.json', json.dumps({'entries': entries})))
+                if value == {'note': 'routine'}:
+                    self.assertEqual(self.answer(*words)['result']['income_total'], 500)
+                else:
+                    self.assert_refused(words, 'unknown-key')
+                stored = self.file('stored.json', json.dumps({
+                    'safeguard-record': 1, 'kind': 'fund', 'id': 'f', 'area': 'stockport',
+                    'events': [{'id': 'e1', 'recorded': '2017-04-30T12:00:00+00:00', **entries[0]}]}))
+                self.assertEqual(self.answer('fund', 'statement', *YEAR, stored)['result']['income_total'], 500)
+
     def test_all_on_one_line(self):
         for end in ('', '\n', ' \r\n', '\n\n'):
             whole = self.file('fund.json', json.dumps({'entries': self.entries}) + end)
