@@ -2,6 +2,7 @@
 """When `safeguard sync` holds a night, and what lists then say. Every detail is invented."""
 import datetime
 import fcntl
+import json
 import os
 import random
 import shutil
@@ -420,6 +421,24 @@ class Report(NightTest):
         self.assertRegex(self.print_report([*make_rows(1), 'old,1,facts,2025-03-03,yes,,',
                                             make_row('old', 2, 'case-closed', '2025-03-14')]), 'audit old')
         self.assertEqual([self.sync(None)['history_ended_protection'] for _ in range(2)], [['old'], []])
+
+    def test_history_that_ends_protection_is_named_if_its_text_was_stored_unread(self):
+        rows = join_lines('record,id,type,at,sexual-abuse,reason', 'c1,1,facts,2025-11-05,yes,',
+                          'c1,2,referral-received,2025-11-06,,',
+                          'c1,3,case-closed,2025-11-15,,Family moved on and all agreed')
+
+        def sync(content, live_from, at):
+            _, out, _ = self.run_command('sync', self.file('rows.csv', content), 'cases', '--kind', 'concern',
+                                         '--area', 'kent', '--live-from', live_from, '--at', at, '--json')
+            return json.loads(out)
+
+        self.assertEqual(sync(rows, '2026-12-05', '2026-12-09T02:00')['created'], 1)
+        stored = json.loads(self.read_files()['c1.json'])
+        closure, = (event for event in stored['events'] if event['type'] == 'case-closed')
+        del closure['text-read']
+        self.file('cases/c1.json', json.dumps(stored))
+        report = sync(rows.replace('2025-11-15', '2025-11-45'), '2026-11-30', '2026-12-10T02:00')
+        self.assertEqual(report['history_ended_protection'], ['c1'])
 
     def test_a_merged_duplicate_leaves_the_list(self):
         rows = [make_row('c1', 1, 'referral-received', '2026-12-01'), make_row('c2', 2, 'child-seen', '2026-12-03')]
