@@ -8,6 +8,7 @@
 #include "safeguard-request-record-private.h"
 #include "area/safeguard-area-record-private.h"
 #include "area/safeguard-result-private.h"
+#include "safeguard-shared-reasons-private.h"
 #include "safeguard-vote-private.h"
 
 /* One record under two policies. Each judges it by its own rules, as the verb of that name does;
@@ -204,6 +205,7 @@ compare (const Compared *compared, SafeguardPolicyDiff *diff, GError **error)
   g_autoptr (GPtrArray) second_not_covered = g_ptr_array_new ();
   GPtrArray *const not_covered[2] = {first_not_covered, second_not_covered};
   GError *errors[2] = {NULL, NULL};
+  G_GNUC_UNUSED g_autoptr (SafeguardSharedReasons) reasons = safeguard_shared_reasons_begin ();
   g_autoptr (SafeguardRuling) first
       = judge_side (compared, policies[0], first_not_covered, &errors[0]);
   g_autoptr (SafeguardRuling) second

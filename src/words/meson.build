@@ -3,6 +3,7 @@ words_sources = files(
   'safeguard-pattern-filter.c',
   'safeguard-pattern.c',
   'safeguard-readings.c',
+  'safeguard-shared-reasons.c',
   'safeguard-words-age.c',
   'safeguard-words-dispute.c',
   'safeguard-words-enquiry.c',

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """policy diff, policy compare, policy impact."""
+import itertools
 import json
 import os
 import pathlib
@@ -400,6 +401,37 @@ gaps: [{id: elsewhere, where: thresholds, says: they are elsewhere, cite: {docum
                              'ward', '--facts', facts)
         self.assertEqual(answer['moves'], ['not carried to carried', 'unchanged'])
         self.assertEqual([row['counts'] for row in answer['groups']], [[8, 12], [8, 12]])
+
+
+class Reasons(CommandTest):
+    """Two policies share the reading of a reason, but each still follows its own rules for reading text."""
+    RULES = ('{enabled: true}', '{enabled: false}', '{known-harm: [concern/*/reason]}')
+    REASONS = ('Agreed at the daily meeting', 'Her stepfather raped her last night', 'He is not breathing')
+
+    def compare(self, *rules):
+        sides = [self.file(f'{number}.yaml', f'safeguard-pack: 1\nid: ours-{number}\noverlays: stockport\n'
+                                             f'in-force: {{from: 2019-10-01}}\ntext-reading: {rule}\n')
+                 for number, rule in enumerate(rules)]
+        dates = {'at': '2019-10-01', 'recorded': '2019-10-01T12:00:00+00:00'}
+        records = [{'safeguard-record': 1, 'kind': 'concern', 'id': f'c-{number}', 'area': 'stockport', 'events': [
+            {'id': 'e1', 'type': 'facts', 'additional-need': 'yes', **dates},
+            {'id': 'e2', 'type': 'judgement', 'level': 2, 'by': 'team-manager', 'reason': reason, **dates}]}
+            for number, reason in enumerate(self.REASONS)]
+        return self.answer('policy', 'compare', '--explain', '--on', '2019-10-01', *sides,
+                           '--facts', self.file('cases.jsonl', lines(records)))['cases']
+
+    def test_a_result_does_not_depend_on_the_other_policy(self):
+        found = {(rule, side): set() for rule in self.RULES for side in ('first', 'second')}
+        for first, second in itertools.product(self.RULES, repeat=2):
+            cases = self.compare(first, second)
+            self.assertEqual(len(cases), len(self.REASONS))
+            for rule, side in (first, 'first'), (second, 'second'):
+                found[rule, side].add(json.dumps([one[side] for one in cases]))
+        self.assertEqual([len(results) for results in found.values()], [1] * 6)
+        # The three rules give different advice, so a reading that was wrongly shared would show.
+        given = {json.dumps([one['ruling']['summary'] for one in json.loads(*found[rule, 'second'])])
+                 for rule in self.RULES}
+        self.assertEqual(len(given), 3)
 
 
 class OneFile(CommandTest):
