@@ -34,7 +34,7 @@ echo "{\\"name\\": \\"$1\\", \\"result\\": \\"$result\\"}" >$folder/testlog.json
 echo "output of $step"
 [ $result = OK ]
 '''
-STEPS = {'.ci/run': ['test', 'test remaining', 'test-all', 'sanitizers'],
+STEPS = {'.ci/run': ['test', 'test remaining', 'test-all'],
          '.ci/release-check': ['test-web', 'test', 'packages', 'sanitizers', 'test-debian', 'test-meson',
                                'test-newest', 'test-dotnet']}
 
