@@ -21,6 +21,7 @@ NEGLECT_TODAY = 'The children were left alone last night, and there is no food i
 ENQUIRY = (f'{KEEPER} sexual-abuse; referral-received; referral-decided; strategy-discussion; child-seen alone; tick; '
            'wait 9')
 BELT = 'He told his teacher that dad hit him with a belt.'
+BOTH = 'She said that her uncle raped her and that dad hit her with a belt.'
 RAPED = 'She was raped by her uncle.'
 INJURY = 'The child was admitted to hospital with a serious head injury.'
 EXPLOITED = 'He was found in another town carrying drugs for older men.'
@@ -109,6 +110,72 @@ class Referrals(unittest.TestCase):
         self.assertTrue(is_checked(f'{school} neglect', say('referral-sent', RAPE)))
 
 
+class DescribedHarm(unittest.TestCase):
+    EVENTS = 'referral-received', 'child-in-need-plan-began', 'went-missing', 'assessment-completed'
+    USED = 'He said he was being exploited.'
+
+    def expect(self, expected, reports, *texts):
+        """A strategy discussion that is still due would answer any reason, so it is held first."""
+        for report in reports:
+            for words in texts:
+                for event in self.EVENTS:
+                    with self.subTest(report=report, words=words, event=event):
+                        moves = KEEPER, report, 'strategy-discussion', say(event, words)
+                        self.assertEqual(is_checked(*moves), expected)
+
+    def note(self, words):
+        return f'note text={words.replace(" ", "_")}'
+
+    def test_another_kind_of_harm_does_not_explain_it(self):
+        self.expect(True, ['facts sexual-abuse', 'facts sexual-abuse child-told', 'facts neglect', self.note(PAST),
+                           self.note('She disclosed sexual abuse by her uncle.')], BELT, self.USED)
+        self.expect(True, ['facts sexual-abuse'], 'Dad slapped her across the face.', 'He gets the belt at home.',
+                    'He was beaten by his stepfather.', 'She disclosed physical abuse by her father.', BOTH)
+        self.expect(True, ['facts criminal-exploitation', 'facts exploitation'], BELT)
+        self.expect(True, ['facts non-accidental-injury'], self.USED)
+
+    def test_any_report_explains_the_general_word(self):
+        self.expect(False, ['facts sexual-abuse'], 'She disclosed abuse by her uncle.',
+                    'She disclosed abuse by her uncle, which hit the family hard.',
+                    'She was sexually abused by her uncle, who has never hit her.',
+                    'She was groomed and raped by her uncle.')
+
+    def test_a_blow_to_a_parent_is_domestic_abuse(self):
+        self.expect(False, ['facts domestic-abuse high-risk-domestic-abuse'], 'Dad hit mum and the children saw it.',
+                    'She said that dad hit her mum.', 'Mother said that her partner punched her.')
+
+    def test_a_general_report_explains_it(self):
+        self.expect(False, ['facts abuse', 'facts child-told', 'facts significant-harm',
+                            'facts sexual-abuse; facts abuse', 'facts sexual-abuse; facts signs-of-harm'],
+                    BELT, self.USED)
+
+    def test_so_does_a_report_of_the_same_kind(self):
+        self.expect(False, ['facts non-accidental-injury', 'observed indicators=discipline/object-or-blow',
+                            'facts sexual-abuse; facts unexplained-injury', self.note(BELT), self.note(BOTH)], BELT)
+        self.expect(False, ['facts criminal-exploitation', 'facts child-sexual-exploitation', 'facts modern-slavery'],
+                    self.USED)
+
+    def test_a_decision_answers_it_as_it_would_any_harm(self):
+        start = f'{KEEPER} sexual-abuse; strategy-discussion'
+        self.assertFalse(is_checked(start, refer(BELT), 'strategy-discussion'))
+        self.assertFalse(is_checked(start, refer(self.USED), 'referral-decided'))
+
+    def test_only_an_earlier_reason_with_the_same_harm_explains_it(self):
+        for words, expected in (BELT, False), ('She disclosed abuse by her uncle.', True):
+            self.assertEqual(is_checked(f'{KEEPER} sexual-abuse', say('strategy-discussion', words), 'wait 9',
+                                        say('child-in-need-plan-began', BELT)), expected)
+
+    def test_a_reading_from_an_earlier_version_stays(self):
+        record = AREA.create('concern', 'c')
+        record.add('facts', at=TODAY - timedelta(1), record_keeper='social-worker', sexual_abuse=True)
+        record.add('strategy-discussion', at=TODAY - timedelta(1))
+        record.add('went-missing', reason=BELT)
+        stored = json.loads(record.to_json())
+        self.assertTrue(has_check(AREA.load(json.dumps(stored))))
+        stored['events'][2]['text-read']['reason/facts'] = 'abuse child-told'
+        self.assertFalse(has_check(AREA.load(json.dumps(stored))))
+
+
 class AnsweredReports(unittest.TestCase):
     def test_a_report_explains_any_reason_until_it_is_answered(self):
         for event in 'assessment-completed', 'no-further-action', 'early-help-began':
@@ -188,11 +255,12 @@ class OtherRecords(unittest.TestCase):
     def test_other_harm_does_not_explain_general_harm(self):
         for account in RAPED, PAST, NEGLECT, INJURY, 'She disclosed sexual abuse by her uncle.':
             self.expect(True, account, BELT, 'He said he was being exploited.')
-        self.expect(True, RAPED, f'{PAST} She said that dad hit her with a belt.')
+        self.expect(True, RAPED, f'{PAST} She said that dad hit her with a belt.', BOTH)
 
     def test_the_same_harm_explains_general_harm(self):
-        for account in BELT, 'Dad hit him with a belt.':
+        for account in BELT, 'Dad hit him with a belt.', BOTH:
             self.expect(False, account, BELT)
+        self.expect(False, BOTH, BOTH, PAST)
         self.expect(False, RAPED, 'She disclosed sexual abuse by her uncle.')
 
     def test_the_alleged_abuse_is_not_a_disclosure(self):
