@@ -14,6 +14,8 @@
 #define START_OF_1996 G_GINT64_CONSTANT (820454400)
 /* GLib applies that rule until the end of 2999. */
 #define START_OF_2999 G_GINT64_CONSTANT (32472144000)
+/* The calendar has 146,097 days in 400 years. */
+#define SECONDS_IN_AVERAGE_YEAR 31556952
 
 /* g_time_zone_new() silently falls back to UTC, but g_time_zone_new_identifier() does not. If the
  * zone's history is not installed, as on Windows, only the current rule is used. */
@@ -85,6 +87,14 @@ safeguard_london_offset (gint64 seconds)
         safeguard_london (),
         g_time_zone_find_interval (safeguard_london (), G_TIME_TYPE_UNIVERSAL, seconds));
 
+  /* This is within three days of the true day of the year. The clocks change on days 83 to 90 and
+   * 297 to 304, so most times need no date. */
+  gint64 rough_day = (seconds - START_OF_1996) % SECONDS_IN_AVERAGE_YEAR / SAFEGUARD_SECONDS_A_DAY;
+
+  if (rough_day < 78 || rough_day > 309)
+    return 0;
+  if (rough_day > 95 && rough_day < 292)
+    return 3600;
   safeguard_day_number_to_ymd (
       (SafeguardDayNumber)(SAFEGUARD_FIRST_DAY_OF_1970 + seconds / SAFEGUARD_SECONDS_A_DAY), &year,
       &month, &day);
