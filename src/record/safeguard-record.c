@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "safeguard-record-private.h"
 
+#include "safeguard-ids-private.h"
 #include "safeguard-list-private.h"
 #include "safeguard-record-danger-private.h"
 #include "safeguard-record-distinct-private.h"
@@ -66,7 +67,7 @@ ensure_index (SafeguardRecord *self)
 {
   if (self->ids != NULL)
     return;
-  self->ids = g_hash_table_new (g_str_hash, g_str_equal);
+  self->ids = g_hash_table_new (safeguard_id_hash, g_str_equal);
   for (guint i = 0; i < self->events->len; i++)
     index_id (self, self->events->pdata[i]);
 }

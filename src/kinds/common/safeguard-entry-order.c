@@ -4,6 +4,7 @@
 #include "safeguard-stored-note-private.h"
 
 #include "area/safeguard-area-record-private.h"
+#include "safeguard-ids-private.h"
 
 struct _SafeguardEntryOrder
 {
@@ -19,7 +20,7 @@ safeguard_entry_order_new (SafeguardHistory *history)
   SafeguardEntryOrder *self = g_new (SafeguardEntryOrder, 1);
 
   self->versions = safeguard_history_get_versions (history);
-  self->latest = g_hash_table_new (g_str_hash, g_str_equal);
+  self->latest = g_hash_table_new (safeguard_id_hash, g_str_equal);
   self->previous = g_new (guint, self->versions->len + 1);
   self->first = g_new (guint, self->versions->len + 1);
   for (guint number = 1; number <= self->versions->len; number++)
