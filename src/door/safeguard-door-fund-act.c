@@ -82,7 +82,7 @@ check_length (SafeguardEvent *event, const SafeguardNode *node, GError **error)
     return TRUE;
   safeguard_error_set_with_remedy (error, SAFEGUARD_ERROR_TOO_LARGE, NULL, "Shorten the event.",
                                    "the event has %" G_GSIZE_FORMAT " bytes, but the limit is %d",
-                                   strlen (text), SAFEGUARD_DOCUMENT_MAX_BYTES);
+                                   (gsize)strlen (text), SAFEGUARD_DOCUMENT_MAX_BYTES);
   safeguard_request_locate (node, error);
 
   return FALSE;

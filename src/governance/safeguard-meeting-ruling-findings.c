@@ -102,7 +102,7 @@ add_standing (SafeguardMeetingRuling *self,
 static char *
 make_key (const char *first, const char *second)
 {
-  return g_strdup_printf ("%" G_GSIZE_FORMAT ":%s%s", strlen (first), first, second);
+  return g_strdup_printf ("%" G_GSIZE_FORMAT ":%s%s", (gsize)strlen (first), first, second);
 }
 
 /* @reported has the pairs of names so far. Their order makes no difference. */
