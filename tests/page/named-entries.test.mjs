@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import {after, before, test} from 'node:test';
 import {answered, chooseArea, press, start, type, wordText} from './browser.mjs';
-import {addReport, chooseEvent, savedRecord, sayNewConcern} from './concern.mjs';
+import {addReport, chooseEvent, openFile, savedRecord, sayNewConcern} from './concern.mjs';
 import {RECORDS, openRecords, recordOf} from './saved-records.mjs';
 import {task} from './task.mjs';
 
@@ -93,6 +93,14 @@ test('a response offers the parties first, and not every agency', async () => {
   const values = await page.locator('#q-by option').evaluateAll(options => options.map(({value}) => value));
   assert.deepEqual(values.slice(1, 3).sort(), ['childrens-social-care', 'school']);
   assert.ok(values.length < 30, String(values));
+});
+
+task('an error that stops the answer shows the entry that it names', () => pages, async ({open, check}) => {
+  const page = await openFile(await open(), recordOf('fund', 'F-2', [['received', '2026-05-01', {from: 'police', pence: 500}],
+    ['spent', '2026-10-01', {heading: 'training', pence: -5}]]));
+  assert.match(await page.innerText('#errors'), /cannot give an answer.*\be2\b/);
+  assert.match(await page.innerText('.sg-named'), /^Entry e2\nThu 1 Oct/);
+  await check('named-in-error');
 });
 
 test('a review asks about telling the family only while there is a warning', async () => {

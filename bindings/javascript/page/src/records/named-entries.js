@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // The library's advice can name an entry by its id. Wherever the app shows or copies that advice, it also shows that entry with its id.
 import {element} from '../elements.js';
+import {Rejected} from './area-record.js';
 import {describeEvent, eventTitle, idLabel} from './history.js';
 
 /** @typedef {import('./types').RecordView} RecordView */
@@ -48,6 +49,18 @@ export async function namedTitles(record, parts) {
   const [events, forms] = await Promise.all([record.currentEvents(), record.describeForms()]);
   return eventsNamedIn(events, parts).map(event => ({id: event.id, title: eventTitle(forms, event), lines: []}));
 }
+
+/**
+ * Returns the entries that an error names. There are none if the record itself cannot be read, which the error already says.
+ * @param {Rejected} rejected
+ * @param {Promise<import('./area-record.js').AreaRecord>} loading
+ */
+export const namedInError = ({message, danger}, loading) => loading.then(record => namedTitles(record, [message, danger?.says, ...danger?.do ?? []]))
+  .catch(error => {
+    if (error instanceof Rejected)
+      return [];
+    throw error;
+  });
 
 /**
  * @param {NamedEntry[]} entries

@@ -15,7 +15,7 @@ import {CHANGES, discard, isUnsaved, keepTyping, markUnsaved, mayDiscard, typedT
 import {AreaRecord, Rejected} from './area-record.js';
 import {changeArea} from './change-area.js';
 import {answerTask, copiedEntries, historyOf, keepingEntries} from './history.js';
-import {eventsNamedIn, namedEntries, namedEntryNotes, namedEntryRows} from './named-entries.js';
+import {eventsNamedIn, namedEntries, namedEntryNotes, namedEntryRows, namedInError} from './named-entries.js';
 import {authorField, newRecordForm} from './new-record.js';
 import {withAllNoteNames, withNoteNames} from './note-names.js';
 import {calendarButton, saveRecord} from './parts.js';
@@ -356,8 +356,7 @@ function show(screen, tools, answers, earlier) {
     } catch (error) {
       if (!(error instanceof Rejected))
         throw error;
-      if (isCurrent())
-        showRejected(error);
+      await showRejected(error, isCurrent);
     }
   }
 
@@ -444,18 +443,23 @@ function show(screen, tools, answers, earlier) {
     } catch (error) {
       if (!(error instanceof Rejected))
         throw error;
-      if (mine === latest)
-        showRejected(error);
+      await showRejected(error, () => mine === latest);
     }
   }
 
   /**
    * The record can still be saved, so that nothing is lost.
    * @param {Rejected} rejected
+   * @param {() => boolean} isCurrent
    */
-  function showRejected(rejected) {
+  async function showRejected(rejected, isCurrent) {
+    if (!isCurrent())
+      return;
+    const named = await namedInError(rejected, loadRecord(tools, answers));
+    if (!isCurrent())
+      return;
     tools.showDanger(dangerIn(rejected));
-    turnTo(screen.title, true, paragraph('If you are worried about a child, tell children’s social care.'),
+    turnTo(screen.title, true, ...namedEntryNotes(named), paragraph('If you are worried about a child, tell children’s social care.'),
       button('Save record', () => run(async () => saveRecord(await loadRecord(tools, answers), answers, tools))));
     showErrors([{text: `This page cannot give an answer: ${rejected.message}`}]);
   }

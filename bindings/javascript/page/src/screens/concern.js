@@ -18,9 +18,10 @@ import {showErrors} from '../error-summary.js';
 import {keyOf, makeField} from '../fields.js';
 import {asText, copy, entered, forPaper} from '../record.js';
 import {Rejected} from '../records/area-record.js';
-import {namedEntryNotes, namedEntryRows} from '../records/named-entries.js';
+import {namedEntryNotes, namedEntryRows, namedInError} from '../records/named-entries.js';
 import {saveDocument, saveRecord} from '../records/parts.js';
 import {statusLine} from '../records/progress.js';
+import {loadRecord} from '../records/record-screen.js';
 import {hasChanged, keepReadersPlace} from '../refresh.js';
 import {missingRulesNote} from '../rules/saved-with.js';
 import {hasCase} from '../same-case.js';
@@ -303,8 +304,12 @@ function show(tools, answers, earlier) {
       discard(answers);
   }
 
-  /** @param {Rejected} rejected @param {import('../types').Summary | null} danger */
-  function showRejected(rejected, danger) {
+  /**
+   * @param {Rejected} rejected
+   * @param {import('../types').Summary | null} danger
+   * @param {import('../records/named-entries.js').NamedEntry[]} named
+   */
+  function showRejected(rejected, danger, named) {
     shownResult = undefined;
     notesRead.delete(answers);
     showErrors([{text: `This page cannot give an answer: ${rejected.message}`}], {focus: false});
@@ -312,7 +317,7 @@ function show(tools, answers, earlier) {
     if (keep.hidden)
       showQuestions(answers, plainQuestions(tools), {});
     showDanger(danger);
-    card.replaceChildren(startCard('This page cannot give an answer', undefined, tools.old()));
+    card.replaceChildren(startCard('This page cannot give an answer', undefined, tools.old()), ...namedEntryNotes(named));
     pointer.show(NO_ANSWER, 'open', '');
     grounds.replaceChildren();
     paper.replaceChildren();
@@ -337,7 +342,9 @@ function show(tools, answers, earlier) {
       draw = () => (showConcern(concern, others, named), concern);
     } catch (error) {
       danger = await dangerDespite(error, answers, tools);
-      draw = () => (showRejected(/** @type {Rejected} */ (error), danger), null);
+      const rejected = /** @type {Rejected} */ (error);
+      const named = answers.record ? await namedInError(rejected, loadRecord(tools, answers)) : [];
+      draw = () => (showRejected(rejected, danger, named), null);
     }
     await clicked();
     // The last words before somebody left the screen must still turn the 999 line red.
