@@ -95,6 +95,21 @@ test('a response offers the parties first, and not every agency', async () => {
   assert.ok(values.length < 30, String(values));
 });
 
+task('an agency that is stored under an alias is shown by its name', () => pages, async ({open, check}) => {
+  const page = await openRecords(await open(), [recordOf('dispute', 'D-1', [
+    ['raised', '2026-12-18', {by: 'childrens-social-care', parties: ['childrens-social-care', 'school']}],
+    ['responded', '2026-12-21', {by: 'head-teacher'}], ['responded', '2026-12-22', {by: 'childrens-social-care'}]])]);
+  const history = await page.textContent('#history');
+  assert.match(history, /Who did this\? The local authority.*Who did this\? head-teacher/s);
+  assert.doesNotMatch(history, /childrens-social-care/);
+  await check('alias');
+  await page.getByRole('button', {name: 'Record a response'}).first().click();
+  assert.equal(await page.textContent('#q-by option[value=childrens-social-care]'), 'The local authority');
+  await press(page, 'Cancel');
+  await page.locator('#history .sg-entries > li').first().getByRole('button').click();
+  assert.equal(await page.textContent('#q-by option:checked'), 'The local authority');
+});
+
 task('an error that stops the answer shows the entry that it names', () => pages, async ({open, check}) => {
   const page = await openFile(await open(), recordOf('fund', 'F-2', [['received', '2026-05-01', {from: 'police', pence: 500}],
     ['spent', '2026-10-01', {heading: 'training', pence: -5}]]));

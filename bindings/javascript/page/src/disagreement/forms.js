@@ -139,7 +139,7 @@ export async function firstForm(view) {
 export function actorField({events, agencyGroups}, all) {
   const involved = events.flatMap(event => [event.by ?? [], event.parties ?? []].flat());
   const choices = all.oneOf ?? [];
-  const parties = choices.filter(choice => involved.includes(choice.enum[0]));
+  const parties = [...choices, ...all.otherChoices ?? []].filter(choice => involved.includes(choice.enum[0]));
   const posts = choices.filter(choice => !parties.includes(choice) && !agencyGroups.some(({ids}) => ids.includes(choice.enum[0])));
   return parties.length === 0 ? all
     : {...all, oneOf: [...parties, ...posts], description: 'For a head of service or another manager, select their agency.'};

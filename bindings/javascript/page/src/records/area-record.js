@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // The Area API for this page. The library runs in a worker, so every call is a `record-` request.
 import {describeError} from '../files.js';
+import {addActorNames} from './actor-names.js';
 import {withAuthorsFrom} from './authors.js';
 
 /** @typedef {Pick<import('../types').Tools, 'ask' | 'now'>} Library */
@@ -167,8 +168,11 @@ export class AreaRecord {
   }
 
   /** @returns {Promise<import('./types').Forms>} */
-  describeForms() {
-    return this.#ask('describe', {compact: true});
+  async describeForms() {
+    const forms = await this.#ask('describe', {compact: true});
+    const on = this.#library.now().slice(0, 10);
+    await addActorNames(forms.schemas, this.events, who => this.#library.ask({verb: 'who', policy: this.area, model: true, on, who}));
+    return forms;
   }
 
   /**

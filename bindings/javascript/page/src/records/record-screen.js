@@ -57,6 +57,9 @@ function formFor(view, type, {schema = view.schemas[type], fixed = {}, values, .
   const hasWarning = warnsAboutFamily(view.evaluation.summary);
   const hidden = [...Object.keys(fixed), ...UNDATED.includes(type) ? ['at'] : [], ...hasWarning ? [] : [WARNING_LIFTED]];
   const properties = {...withNoteNames(view, type, schema).properties};
+  // The schema of a next step has nothing about the stored entries.
+  if (properties.by)
+    properties.by = {...properties.by, otherChoices: view.schemas[type]?.properties.by?.otherChoices};
   if (view.screen.actorField && Number(properties.by?.oneOf?.length) > MAX_ACTORS && !schema.required.includes('by'))
     properties.by = view.screen.actorField(view, properties.by);
   return {
