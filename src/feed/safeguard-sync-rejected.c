@@ -116,14 +116,12 @@ settles_guess (const SafeguardSyncRow *row, const SafeguardFields *form)
 {
   const char *guessed_for = safeguard_event_peek_particular (row->logged->version, GUESSED_FOR);
 
-  /* Earlier versions did not label a guess. A row that has not changed has blanked nothing, so the
-   * sign was a guess unless it came from the last accepted version. */
+  /* Earlier releases did not label a guess. A row that has never changed has blanked nothing, so a
+   * sign that it does not give was a guess. A later version may be keeping a blanked sign. */
   if (guessed_for == NULL)
     return row->is_unchanged
-           && (row->logged->accepted == NULL
-               || safeguard_event_peek_field (row->logged->accepted,
-                                              get_rule ("unread-answer")->text)
-                      == NULL);
+           && safeguard_event_peek_particular (row->logged->version, SAFEGUARD_FIELD_CORRECTS)
+                  == NULL;
 
   g_auto (GStrv) names = g_strsplit (guessed_for, " ", -1);
   guint n_unknown = 0;

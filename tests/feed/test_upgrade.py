@@ -45,6 +45,11 @@ class Upgrade(unittest.TestCase):
         self.assertIn('decide-on-harm', open_stored('database no').work)
         self.assertEqual(upgrade('database no').work, Feed(PLAN).work | {'correct-row'})
 
+    def test_a_sign_that_was_given_and_then_blanked_is_not_taken_for_an_old_guess(self):
+        feed = Feed(PLAN, '4 facts signs-of-harm age=old', ago=3)
+        for ago in 2, 1, 0:
+            self.assertIn('decide-on-harm', feed.send(PLAN, '5 facts young-carer age=old', ago=ago).work)
+
     def test_it_names_what_history_ends(self):
         self.assertEqual(upgrade('old closure').having('history-ended-protection'), {'r4'})
 
