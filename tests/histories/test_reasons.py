@@ -138,11 +138,16 @@ class DescribedHarm(unittest.TestCase):
         self.expect(False, ['facts sexual-abuse'], 'She disclosed abuse by her uncle.',
                     'She disclosed abuse by her uncle, which hit the family hard.',
                     'She was sexually abused by her uncle, who has never hit her.',
-                    'She was groomed and raped by her uncle.')
+                    'She was groomed and raped by her uncle.', 'She was abused by her uncle and is badly shaken.',
+                    'Her uncle abused her and exploited her trust.')
 
     def test_a_blow_to_a_parent_is_domestic_abuse(self):
         self.expect(False, ['facts domestic-abuse high-risk-domestic-abuse'], 'Dad hit mum and the children saw it.',
-                    'She said that dad hit her mum.', 'Mother said that her partner punched her.')
+                    'She said that dad hit her mum.', 'Mother said that her partner punched her.',
+                    'Mother was physically assaulted by her partner.', 'Mother said that he hit her.',
+                    'Mum told police that dad strangled her.', 'Mother reported physical abuse by father.')
+        self.expect(True, ['facts sexual-abuse'], 'Mother said that dad hit him.',
+                    'Mother was hitting her with a belt.')
 
     def test_a_general_report_explains_it(self):
         self.expect(False, ['facts abuse', 'facts child-told', 'facts significant-harm',
@@ -273,11 +278,23 @@ class OtherRecords(unittest.TestCase):
 
     def test_a_finding_about_an_incidents_injury_is_not_a_disclosure(self):
         findings = ('The hospital reported a fractured skull and abuse is suspected.',
-                    'The paediatrician said the injuries were non-accidental.',
-                    'The doctor says that the injuries were non-accidental.')
+                    'The paediatrician said the injuries were non-accidental.')
         self.expect(False, INJURY, *findings, kinds=['incident'])
         self.expect(True, INJURY, *findings, kinds=['dispute'])
         self.expect(True, NEGLECT, *findings)
+
+    def test_what_a_clinician_says_now_is_always_checked(self):
+        self.expect(True, INJURY, 'The doctor says that he is being beaten and has bruises.',
+                    'The doctor says that the baby is being shaken at home.',
+                    'The doctor says that the babysitter caused the non-accidental injuries.')
+        self.expect(True, 'The child died in a road accident.', 'The pathologist has said that abuse is suspected.')
+
+    def test_a_plainer_telling_of_the_account_is_not_new(self):
+        self.expect(False, 'He has unexplained bruises and said that dad hit him with a belt.', BELT)
+        self.expect(False, 'Dad hit him with a belt, causing non-accidental injuries.', BELT)
+        self.expect(False, RAPED, 'She disclosed the abuse to her teacher.')
+        self.expect(True, NEGLECT, 'She disclosed the abuse to her teacher.')
+        self.expect(False, 'She is being sexually exploited.', 'She said she was being exploited.')
 
     def test_a_clinician_can_pass_on_a_disclosure_or_find_other_harm(self):
         self.expect(True, INJURY, 'The doctor said that she told him that dad hit her with a belt.',
