@@ -79,6 +79,13 @@ typedef struct _SafeguardCaseWords
   SafeguardRuleSet tested;        /* those, and the rules that the entry's words affect */
 } SafeguardCaseWords;
 
+/* A word that each entry says from the date when a law began. */
+typedef struct
+{
+  guint word;
+  SafeguardDayNumber from;
+} SafeguardCaseworkLaw;
+
 /* --- compiled conditions */
 
 /* doc/reference/casework-format.md says what each one means. */
@@ -213,6 +220,9 @@ struct _SafeguardCaseworkRules
    * entry can. */
   SafeguardRuleSet *affected;
   GPtrArray *lists; /* every `all`, `any` and `none` in the conditions */
+  /* The engine says these words for most entries, so they are looked up once. */
+  guint approval_offered, old_entry, fed_row, before_go_live, near_go_live;
+  GArray *laws; /* of SafeguardCaseworkLaw */
 };
 
 /* --- safeguard-casework-new-names.c */

@@ -19,6 +19,8 @@ CACHES = {
         'A policy keeps its tables of fields, which are slow to make. A lock guards them.',
     ('area/safeguard-unread-text.c', 'use_copy'):
         "An entry keeps the copy in which its text has been read. Records share entries, and GLib's lock guards it.",
+    ('casework/safeguard-casework-clocks.c', 'fit_rule'):
+        "A timescale's rule keeps the copies that are fitted to its tasks. The first thread's is kept.",
     ('kinds/incident/safeguard-protective-steps.c', 'get_rules'):
         "The rules for reviews keep their compiled protective steps. The first thread's are kept.",
     ('kinds/partnership/safeguard-partnership-pack-events.c', 'peek_types'):

@@ -220,6 +220,7 @@ static SafeguardDayNumber
 find_last_visit (const SafeguardCasework *casework)
 {
   const SafeguardNode *visits = get_row_rule (casework, "visits");
+  const SafeguardNode *fresh_starts = get_row_rule (casework, "visits-since");
   SafeguardDayNumber last = 0;
 
   if (safeguard_casework_is (casework, SAFEGUARD_TERM_WAITS))
@@ -238,8 +239,7 @@ find_last_visit (const SafeguardCasework *casework)
       if (safeguard_node_list_has (visits, entry->rule->rule.id)
           && !is_only_sighting (casework, entry))
         last = MAX (last, entry->at.day);
-      else if (safeguard_node_list_has (get_row_rule (casework, "visits-since"),
-                                        entry->rule->rule.id))
+      else if (safeguard_node_list_has (fresh_starts, entry->rule->rule.id))
         last = 0;
     }
   return last;
