@@ -324,8 +324,10 @@ safeguard_team_cases_add (SafeguardTeamCases *self, const SafeguardKeptRecord *r
   one->n_unchecked_tasks = MAX (one->n_unchecked_tasks, n_unchecked);
   if (one->is_open || n_unchecked > 0)
     add_unchecked (self, one, result);
-  if (one->is_child)
-    one->last_seen = MAX (one->last_seen, safeguard_concern_find_last_visit (result));
+
+  SafeguardDayNumber last_visit = one->is_child ? safeguard_concern_find_last_visit (result) : 0;
+
+  one->last_seen = MAX (one->last_seen, last_visit);
   if (result->log->len > 0
       && safeguard_event_peek_recorded (result->log->pdata[0]) <= since.instant)
     *(one->is_fed ? &self->had_fed : &self->had_typed) = TRUE;
