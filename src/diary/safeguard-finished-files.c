@@ -3,6 +3,7 @@
 #include "safeguard-finished-private.h"
 
 #include "feed/safeguard-feed-private.h"
+#include "safeguard-encoding-private.h"
 #include "safeguard-list-private.h"
 
 /* Reading this much of a folder's marks takes about a twentieth of the time of one record. So a
@@ -28,12 +29,27 @@ clear_search (Search *self)
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Search, clear_search)
 
-/* Returns NULL unless the mark of @file applies. A file that the caller has read may differ from
- * the one on disk. */
+static void
+clear_surveyed_file (gpointer data)
+{
+  SafeguardSurveyedFile *self = data;
+
+  g_free (self->concern.area);
+  g_free (self->concern.id);
+}
+
+/* A file that the caller has read may differ from the one on disk. */
+static gboolean
+is_unread (const SafeguardBeside *file)
+{
+  return file->path != NULL && (file->bytes == NULL || g_bytes_get_size (file->bytes) == 0);
+}
+
+/* Returns NULL unless the mark of @file applies. */
 static const SafeguardFinishedMark *
 find_mark (const Search *self, const SafeguardBeside *file)
 {
-  if (file->path == NULL || (file->bytes != NULL && g_bytes_get_size (file->bytes) > 0))
+  if (!is_unread (file))
     return NULL;
 
   g_autofree char *folder = g_path_get_dirname (file->path);
@@ -81,20 +97,23 @@ get_marked_id (const SafeguardFinishedMark *mark)
 
 /* Returns FALSE if @file may have an id that cannot be found without parsing it. */
 static gboolean
-add_ids_in_file (const Search *self, const SafeguardBeside *file)
+add_ids_in_file (const Search *self, const SafeguardBeside *file, SafeguardConcernName *concern)
 {
   g_autoptr (GBytes) bytes = safeguard_loader_read_file (file->path, file->bytes);
-  g_autoptr (GArray) pieces = safeguard_record_file_split (bytes);
+  g_autoptr (GBytes) text = safeguard_encoding_decode_bytes (file->name, bytes, NULL);
+  g_autoptr (GArray) pieces = text != NULL ? safeguard_record_file_split (text) : NULL;
 
   if (pieces == NULL)
     return FALSE;
+  /* A longer file may have been cut. */
+  if (is_unread (file) && g_bytes_get_size (bytes) <= SAFEGUARD_DOCUMENT_MAX_BYTES)
+    safeguard_record_pieces_name_concern (pieces, concern);
   SAFEGUARD_ARRAY_FOREACH (const SafeguardRecordPiece, piece, pieces)
     {
       SafeguardSlice id = piece->id;
 
       if (!piece->is_record || !piece->is_whole || id.length < 2
-          || memchr (id.start, '\\', id.length) != NULL
-          || !g_utf8_validate_len (id.start, id.length, NULL))
+          || memchr (id.start, '\\', id.length) != NULL)
         return FALSE;
       add_use (self, g_strndup (id.start + 1, id.length - 2));
     }
@@ -119,29 +138,27 @@ add_ids_in_warnings (const Search *self, const GArray *nights)
 /* --- the choice */
 
 /* A list keeps the first record of each group. It also keeps the one that arrived first, because
- * that shows whether there was a list to compare with on the last working day. (transfer full) */
-static gboolean *
-choose (const Search *self, const SafeguardFinishedMark *const *marks, guint n_files)
+ * that shows whether there was a list to compare with on the last working day. */
+static void
+choose (const Search *self, const SafeguardFinishedMark *const *marks, GArray *survey)
 {
-  gboolean *is_skipped = g_new0 (gboolean, n_files);
   g_autoptr (GHashTable) groups = g_hash_table_new (g_str_hash, g_str_equal);
   gint64 first_arrival = G_MAXINT64;
 
-  for (guint i = 0; i < n_files; i++)
+  for (guint i = 0; i < survey->len; i++)
     {
       g_autofree char *id = marks[i] != NULL ? get_marked_id (marks[i]) : NULL;
 
       if (id == NULL || count_uses (self, id) > 1)
         continue;
-      is_skipped[i] = !g_hash_table_add (groups, (gpointer)marks[i]->group)
-                      && marks[i]->first_arrival >= first_arrival;
+      g_array_index (survey, SafeguardSurveyedFile, i).is_finished
+          = !g_hash_table_add (groups, (gpointer)marks[i]->group)
+            && marks[i]->first_arrival >= first_arrival;
       first_arrival = MIN (first_arrival, marks[i]->first_arrival);
     }
-
-  return is_skipped;
 }
 
-gboolean *
+GArray *
 safeguard_files_find_finished (const SafeguardBeside *files,
                                guint n_files,
                                const SafeguardWalkReport *found,
@@ -162,10 +179,18 @@ safeguard_files_find_finished (const SafeguardBeside *files,
       add_use (&self, get_marked_id (marks[i]));
   if (g_hash_table_size (self.n_uses) == 0)
     return NULL;
+
+  g_autoptr (GArray) survey = g_array_new (FALSE, TRUE, sizeof (SafeguardSurveyedFile));
+
+  g_array_set_clear_func (survey, clear_surveyed_file);
+  g_array_set_size (survey, n_files);
   for (guint i = 0; i < n_files; i++)
-    if (marks[i] == NULL && !add_ids_in_file (&self, &files[i]))
+    if (marks[i] == NULL
+        && !add_ids_in_file (&self, &files[i],
+                             &g_array_index (survey, SafeguardSurveyedFile, i).concern))
       return NULL;
   add_ids_in_warnings (&self, found->nights);
+  choose (&self, marks, survey);
 
-  return choose (&self, marks, n_files);
+  return g_steal_pointer (&survey);
 }

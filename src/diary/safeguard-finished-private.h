@@ -18,9 +18,16 @@ char *safeguard_finished_describe_group (const SafeguardAreaRecord *record,
 
 /* --- safeguard-finished-files.c */
 
-/* Says for each of @files whether a list at the time in @options is the same without it. Returns
+/* What is known about one of a list's files before it is loaded. */
+typedef struct
+{
+  gboolean is_finished;         /* so the list is the same without it */
+  SafeguardConcernName concern; /* if it was read, and has only that record; otherwise NULLs */
+} SafeguardSurveyedFile;
+
+/* Returns a SafeguardSurveyedFile for each of @files, for a list at the time in @options. Returns
  * NULL if the list needs them all. (transfer full) */
-gboolean *safeguard_files_find_finished (const SafeguardBeside *files,
-                                         guint n_files,
-                                         const SafeguardWalkReport *found,
-                                         const SafeguardLoaderOptions *options);
+GArray *safeguard_files_find_finished (const SafeguardBeside *files,
+                                       guint n_files,
+                                       const SafeguardWalkReport *found,
+                                       const SafeguardLoaderOptions *options);

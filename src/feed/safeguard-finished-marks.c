@@ -76,11 +76,9 @@ safeguard_finished_digest_rules (SafeguardCatalogue *catalogue, SafeguardDayNumb
 static char *
 make_stamp (const GStatBuf *about)
 {
-  return about->st_ino != 0 ? g_strdup_printf ("%" G_GUINT64_FORMAT ",%" G_GINT64_FORMAT
-                                               ",%" G_GINT64_FORMAT ",%" G_GINT64_FORMAT,
-                                               (guint64)about->st_ino, (gint64)about->st_size,
-                                               (gint64)about->st_mtime, (gint64)about->st_ctime)
-                            : NULL;
+  const gint64 values[] = {(gint64)about->st_ino, about->st_size, about->st_mtime, about->st_ctime};
+
+  return about->st_ino != 0 ? g_base64_encode ((const guchar *)values, sizeof values) : NULL;
 }
 
 char *

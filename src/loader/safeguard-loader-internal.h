@@ -15,6 +15,10 @@ GPtrArray *safeguard_copies_compare (GPtrArray *records);
 /* --- safeguard-record-file.c */
 
 gboolean safeguard_record_piece_is_concern (const SafeguardRecordPiece *self);
+/* Returns NULL unless @json is a string with no escapes. (transfer full) */
+char *safeguard_slice_copy_plain_string (SafeguardSlice json);
+/* Whether @start is how we begin a stored record. */
+gboolean safeguard_record_file_has_usual_start (GBytes *start);
 
 /* Whether the decoded @text is one or more whole objects. If so, this gives the first and last. */
 gboolean
