@@ -22,6 +22,8 @@ ENQUIRY = (f'{KEEPER} sexual-abuse; referral-received; referral-decided; strateg
            'wait 9')
 BELT = 'He told his teacher that dad hit him with a belt.'
 BOTH = 'She said that her uncle raped her and that dad hit her with a belt.'
+CRUELTY = ('He told his teacher that dad threw him down the stairs.', 'She said that dad starved her.',
+           'She told her teacher that dad locked her in a cupboard.', 'He told his teacher that dad had shaken him.')
 RAPED = 'She was raped by her uncle.'
 INJURY = 'The child was admitted to hospital with a serious head injury.'
 EXPLOITED = 'He was found in another town carrying drugs for older men.'
@@ -148,6 +150,24 @@ class DescribedHarm(unittest.TestCase):
                     'Mum told police that dad strangled her.', 'Mother reported physical abuse by father.')
         self.expect(True, ['facts sexual-abuse'], 'Mother said that dad hit him.',
                     'Mother was hitting her with a belt.')
+
+    def test_a_mother_can_give_a_blow_or_report_one(self):
+        self.expect(True, ['facts sexual-abuse', 'facts domestic-abuse high-risk-domestic-abuse'],
+                    'She said that mum was angry and punched her.', 'She said mum is violent and hits her.',
+                    'Mother said that dad hit Amy with a stick.', 'Mother said that she hit the toddler with a shoe.',
+                    'Mother disclosed physical abuse of the twins by their father.',
+                    'Mother said he is being exploited by a gang.',
+                    'Mum reported that she is being exploited by older men.')
+        self.expect(True, ['facts sexual-abuse'], 'Mother said that he hit her.')
+
+    def test_other_cruelty_is_checked_as_a_blow_is(self):
+        self.expect(True, ['facts sexual-abuse'], *CRUELTY, 'The child was shaken by his father.',
+                    'She has been shaken and thrown by her dad.', 'She was badly shaken by her father.',
+                    'She said that her uncle raped her and that dad starved her.',
+                    'She disclosed abuse by her uncle, and said that dad starved her.')
+        self.expect(False, ['facts sexual-abuse'], 'She was sexually assaulted by her uncle.',
+                    'She said that her uncle hurt her.', 'She has been mistreated by her uncle.')
+        self.expect(False, ['facts abuse', self.note(CRUELTY[0])], *CRUELTY)
 
     def test_a_general_report_explains_it(self):
         self.expect(False, ['facts abuse', 'facts child-told', 'facts significant-harm',
@@ -294,6 +314,10 @@ class OtherRecords(unittest.TestCase):
         self.expect(False, 'Dad hit him with a belt, causing non-accidental injuries.', BELT)
         self.expect(False, RAPED, 'She disclosed the abuse to her teacher.')
         self.expect(True, NEGLECT, 'She disclosed the abuse to her teacher.')
+        self.expect(True, 'There is domestic abuse at home.', 'She disclosed abuse by her uncle.')
+        self.expect(True, RAPED, *CRUELTY, 'He told his teacher that he was shaken by his father.')
+        for words in CRUELTY:
+            self.expect(False, words, words)
         self.expect(False, 'She is being sexually exploited.', 'She said she was being exploited.')
 
     def test_a_clinician_can_pass_on_a_disclosure_or_find_other_harm(self):
