@@ -284,8 +284,7 @@ read_indicators (Reader *self)
 static void
 read_named_event (Reader *self, const char *type)
 {
-  gconstpointer rule
-      = safeguard_casework_rules_find (self->file->rules, SAFEGUARD_CASEWORK_EVENTS, type);
+  gconstpointer rule = self->entry->entry.rule;
   const char *ended = safeguard_casework_rule_get_text (rule, "ends");
   SafeguardVocabulary *vocabulary = self->rules->vocabulary;
   int fact = rule != NULL ? safeguard_vocabulary_find (vocabulary, type)

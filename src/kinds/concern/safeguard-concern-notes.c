@@ -263,6 +263,9 @@ safeguard_concern_pair_notes (SafeguardConcernFile *file)
   const SafeguardEntryOrder *order = safeguard_entry_order_peek (file->result);
   SafeguardEvent *previous = NULL;
 
+  if (!g_ptr_array_find_with_equal_func ((GPtrArray *)versions, SAFEGUARD_EVENT_OBSERVED,
+                                         (GEqualFunc)safeguard_event_is_of_type, NULL))
+    return;
   for (guint i = 0; i < versions->len; i++)
     {
       SafeguardEvent *event = versions->pdata[i];

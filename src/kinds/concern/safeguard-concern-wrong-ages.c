@@ -57,6 +57,10 @@ find_evidence (SafeguardAgeChecker *self)
 {
   const SafeguardNode *lists
       = safeguard_casework_rules_get_default (self->file->rules, "shows-a-child");
+  const SafeguardNode *unborn = safeguard_node_get (lists, "unborn");
+  const SafeguardNode *fields = safeguard_node_get (lists, "fields");
+  const SafeguardNode *events = safeguard_node_get (lists, "events");
+  const SafeguardNode *earlier_events = safeguard_node_get (lists, "earlier-events");
 
   self->has_evidence = TRUE;
   for (guint i = 0; i < self->file->n_entries; i++)
@@ -64,13 +68,13 @@ find_evidence (SafeguardAgeChecker *self)
       const SafeguardCaseEntry *entry = &self->file->entries[i].entry;
       const char *type = entry->rule != NULL ? entry->rule->rule.id : entry->type;
 
-      if (affirms (entry, safeguard_node_get (lists, "unborn")))
+      if (affirms (entry, unborn))
         self->unborn = choose_earlier (self->unborn, entry);
-      if (affirms (entry, safeguard_node_get (lists, "fields")))
+      if (affirms (entry, fields))
         self->field = choose_earlier (self->field, entry);
-      if (safeguard_node_list_has (safeguard_node_get (lists, "events"), type))
+      if (safeguard_node_list_has (events, type))
         self->event = choose_earlier (self->event, entry);
-      if (safeguard_node_list_has (safeguard_node_get (lists, "earlier-events"), type))
+      if (safeguard_node_list_has (earlier_events, type))
         self->earlier_event = choose_earlier (self->earlier_event, entry);
       if (g_str_equal (type, SAFEGUARD_EVENT_IMPORTED))
         self->import = choose_earlier (self->import, entry);
