@@ -218,6 +218,10 @@ compare_with_earlier (SafeguardTeamCases *self,
   g_autoptr (SafeguardResult) earlier
       = safeguard_area_record_evaluate_at (record->stored, since, since.instant, NULL);
   gboolean existed = earlier != NULL && earlier->revision > 0;
+
+  if (existed)
+    earlier->needs_only_open_work = TRUE;
+
   g_autoptr (GHashTable) old_tasks = existed ? index_pressing (earlier) : NULL;
   GHashTableIter each;
   gpointer id, item;

@@ -92,6 +92,10 @@ gboolean safeguard_item_needs_action (const SafeguardItemParts *item);
 
 /* --- safeguard-team-gone.c */
 
+/* Whether the source lost a row or an answer in the week up to @result. If so, the search for gone
+ * work needs its whole checklist. */
+gboolean safeguard_gone_work_is_possible (const SafeguardAreaRecord *record,
+                                          const SafeguardResult *result);
 /* The SafeguardGoneWork of the week up to @result, or NULL if there is none. (transfer full) */
 GArray *safeguard_gone_work_list (SafeguardTeamCases *cases,
                                   SafeguardAreaRecord *record,

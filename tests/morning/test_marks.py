@@ -89,7 +89,14 @@ class Council(Twins):
             self.write(f'tables/ssd_{table}.csv', to_csv(lines[:1] if table == emptied else lines))
         report = self.sync('tables', *words)
         self.show_all()
+        self.compare_with_whole_checklists()
         return report
+
+    def compare_with_whole_checklists(self):
+        """A list leaves out the tasks that are over, unless it is drawn too."""
+        words = 'diary', 'cases', '--at', f'{self.day}T08:00', '--json'
+        listed, drawn = (self.run_in(self.marked, *words, *more)[1] for more in ([], ['--svg', 'due.svg', '--force']))
+        self.assertEqual(json.loads(listed), json.loads(drawn))
 
     def try_supplier(self, supplier, seed):
         rng.seed(seed)
