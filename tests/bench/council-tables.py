@@ -12,6 +12,7 @@ import math
 import multiprocessing
 import os
 import pathlib
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -91,15 +92,26 @@ def count_caseload(program, top):
     return run(program, 'caseload', *sorted((top / str(NEXT_DAY)).glob('*.csv')), '--area', 'rutland', '--json')
 
 
+def repeat_night(program, top, cases):
+    """Each night starts from a copy of the first load."""
+    shutil.rmtree(top / cases, ignore_errors=True)
+    shutil.copytree(top / f'{cases}-first', top / cases)
+    return sync(program, top, cases, NEXT_DAY)
+
+
 def time_programs(programs, top):
-    """Each job is run by one program straight after the other. Returns the first's time for a night and a list."""
-    jobs = {'first load': lambda program, cases: sync(program, top, cases, FIRST_DAY),
-            'night': lambda program, cases: sync(program, top, cases, NEXT_DAY),
-            'list': lambda program, cases: show(program, top, cases),
-            'caseload': lambda program, _: count_caseload(program, top)}
+    """The programs take turns. Each time is the least of its rounds, because other work can only add to it.
+
+    Returns the first program's time for a night and a list.
+    """
+    jobs = {'first load': (1, lambda program, cases: sync(program, top, f'{cases}-first', FIRST_DAY)),
+            'night': (3, lambda program, cases: repeat_night(program, top, cases)),
+            'list': (5, lambda program, cases: show(program, top, cases)),
+            'caseload': (1, lambda program, _: count_caseload(program, top))}
     results = {}
-    for name, job in jobs.items():
-        results[name], *others = [job(program, f'cases-{number}') for number, program in enumerate(programs)]
+    for name, (n_rounds, job) in jobs.items():
+        rounds = [[job(program, f'cases-{number}') for number, program in enumerate(programs)] for _ in range(n_rounds)]
+        results[name], *others = map(min, zip(*rounds))
         seconds, memory, _ = results[name]
         ratios = ''.join(f', which is {seconds / other[0]:.2f} times the other build' for other in others)
         print(f'The {name} takes {seconds:.1f} s in {memory:.0f} MB{ratios}', flush=True)
