@@ -112,17 +112,15 @@ prepare_with_manual() {
   configure_build -Dcli=true -Dtests=true -Dintrospection=true -Ddocs=true "$@"
 }
 
-# prepare_clang FOLDER C-ARGUMENTS: warnings are errors with gcc alone, because clang has others. A report needs only
+# prepare_clang FOLDER LEVEL C-ARGUMENTS: LEVEL is the optimisation. Warnings are errors with gcc alone, because clang has others. A report needs only
 # line numbers, and full debugging information makes the build much slower. So do the default linker, and code to
-# carry on after an error. A precompiled header would hide a missing #include, so these builds have none,
-# and a function that is not declared is an error. GLib casts callbacks to general types, so that check is off.
+# carry on after an error. GLib casts callbacks to general types, so that check is off.
 # Meson tries options without the sanitizers, and would take an unused argument to mean that none is supported.
 prepare_clang() {
   local checks='-gline-tables-only -fno-sanitize=function -fno-sanitize-recover=all -Qunused-arguments'
   install_packages running testing sanitizers
   CC=clang-22 CXX=clang++-22 CC_LD=lld-22 CXX_LD=lld-22 configure "$1" -Dfuzzing=true -Dintrospection=false \
-    -Db_sanitize=address,undefined -Db_lundef=false -Db_pch=false -Doptimization=1 -Ddebug=false \
-    "-Dc_args=$checks -Werror=implicit-function-declaration${2:+ $2}"
+    -Db_sanitize=address,undefined -Db_lundef=false "-Doptimization=$2" -Ddebug=false "-Dc_args=$checks${3:+ $3}"
 }
 
 # with_library TREE SCRIPT ARGUMENTS...: runs a script under tests/ with the library that was built in TREE.

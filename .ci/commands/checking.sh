@@ -70,7 +70,7 @@ fuzz_one() {
 
 verb_fuzz() {
   local wanted=${1:-} seconds=${2:-60} target n=0
-  prepare_clang build-fuzz
+  prepare_clang build-fuzz 1
   ninja -C build-fuzz
   sanitizer_options
   for target in build-fuzz/tests/fuzz/fuzz-*; do

@@ -15,6 +15,7 @@ from pathlib import Path
 
 GLIB_FOLDER = re.compile(r'-I.*/(glib-2\.0|gio-unix-2\.0)(/include)?$')
 BORROWED_FOLDER = re.compile(r' -Itests/pch/(\S+\.p) ')
+CORE_HEADER, PUBLIC_HEADER = 'src/pch/safeguard-core-pch.h', 'src/pch/safeguard-pch.h'
 # Each is followed by a file that the compiler would write.
 OUTPUTS = ('-o', '-MQ', '-MF')
 # A newer GLib's own macros give warnings, such as for nested calls to g_string_append().
@@ -46,7 +47,9 @@ def main(build: Path, root: Path) -> int:
         output = ['-o', str(precompiled / f'{name}.gch')] if name.endswith('.h') else ['-fsyntax-only']
         # The tests borrow one from another target.
         borrowed = [precompiled.with_name(folder) for folder in BORROWED_FOLDER.findall(entry['command'])]
-        done = subprocess.run([*adapt(entry['command'], [precompiled, *borrowed, *folders]), *WARNINGS, *output],
+        # The library's own precompiled header would hide a missing #include of a private header.
+        command = entry['command'].replace(CORE_HEADER, PUBLIC_HEADER) if name.endswith('.h') else entry['command']
+        done = subprocess.run([*adapt(command, [precompiled, *borrowed, *folders]), *WARNINGS, *output],
                               cwd=build, capture_output=True, text=True, check=False)
         if done.returncode != 0:
             print(done.stderr, end='')

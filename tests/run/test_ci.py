@@ -34,7 +34,7 @@ echo "{\\"name\\": \\"$1\\", \\"result\\": \\"$result\\"}" >$folder/testlog.json
 echo "output of $step"
 [ $result = OK ]
 '''
-STEPS = {'.ci/run': ['test', 'test remaining', 'test-all'],
+STEPS = {'.ci/run': ['test', 'test remaining', 'test-all', 'sanitizers'],
          '.ci/release-check': ['test-web', 'test', 'packages', 'sanitizers', 'test-debian', 'test-meson',
                                'test-newest', 'test-dotnet']}
 
