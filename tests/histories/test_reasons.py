@@ -24,6 +24,8 @@ BELT = 'He told his teacher that dad hit him with a belt.'
 BOTH = 'She said that her uncle raped her and that dad hit her with a belt.'
 CRUELTY = ('He told his teacher that dad threw him down the stairs.', 'She said that dad starved her.',
            'She told her teacher that dad locked her in a cupboard.', 'He told his teacher that dad had shaken him.')
+NOT_BLOWS = ('The child was starved and neglected by his parents.', 'She was raped and assaulted by her uncle.',
+             'She was raped by her uncle, who attacked her.', 'She was sexually-assaulted by her uncle.')
 RAPED = 'She was raped by her uncle.'
 INJURY = 'The child was admitted to hospital with a serious head injury.'
 EXPLOITED = 'He was found in another town carrying drugs for older men.'
@@ -147,7 +149,8 @@ class DescribedHarm(unittest.TestCase):
         self.expect(False, ['facts domestic-abuse high-risk-domestic-abuse'], 'Dad hit mum and the children saw it.',
                     'She said that dad hit her mum.', 'Mother said that her partner punched her.',
                     'Mother was physically assaulted by her partner.', 'Mother said that he hit her.',
-                    'Mum told police that dad strangled her.', 'Mother reported physical abuse by father.')
+                    'Mum told police that dad strangled her.', 'Mother reported physical abuse by father.',
+                    'Her mother said that he hit her.', 'Police attended and mother said that he hit her.')
         self.expect(True, ['facts sexual-abuse'], 'Mother said that dad hit him.',
                     'Mother was hitting her with a belt.')
 
@@ -166,8 +169,20 @@ class DescribedHarm(unittest.TestCase):
                     'She said that her uncle raped her and that dad starved her.',
                     'She disclosed abuse by her uncle, and said that dad starved her.')
         self.expect(False, ['facts sexual-abuse'], 'She was sexually assaulted by her uncle.',
+                    'She was sexually  assaulted by her uncle.',
                     'She said that her uncle hurt her.', 'She has been mistreated by her uncle.')
         self.expect(False, ['facts abuse', self.note(CRUELTY[0])], *CRUELTY)
+        both = 'She was raped by her uncle and locked in a cupboard.'
+        self.expect(False, [self.note(both)], both)
+        self.expect(True, ['facts domestic-abuse high-risk-domestic-abuse'],
+                    'He told his teacher that dad hit mum and threw him down the stairs.',
+                    'Dad hit mum and locked the children in a cupboard.')
+
+    def test_known_cruelty_does_not_explain_a_blow(self):
+        for words in NOT_BLOWS:
+            self.assertTrue(is_checked(KEEPER, 'facts sexual-abuse; referral-received',
+                                       say('strategy-discussion', words), 'wait 9',
+                                       say('child-in-need-plan-began', BELT)), words)
 
     def test_a_general_report_explains_it(self):
         self.expect(False, ['facts abuse', 'facts child-told', 'facts significant-harm',
@@ -316,6 +331,8 @@ class OtherRecords(unittest.TestCase):
         self.expect(True, NEGLECT, 'She disclosed the abuse to her teacher.')
         self.expect(True, 'There is domestic abuse at home.', 'She disclosed abuse by her uncle.')
         self.expect(True, RAPED, *CRUELTY, 'He told his teacher that he was shaken by his father.')
+        for account in NOT_BLOWS:
+            self.expect(True, account, BELT)
         for words in CRUELTY:
             self.expect(False, words, words)
         self.expect(False, 'She is being sexually exploited.', 'She said she was being exploited.')
