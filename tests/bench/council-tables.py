@@ -16,6 +16,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import time
 
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path.insert(0, str(HERE.parent / 'morning'))
@@ -28,6 +29,7 @@ NEXT_DAY = FIRST_DAY + histories.days(1)
 # The tables cover six years of the eight that are invented.
 WINDOW = FIRST_DAY - histories.days(6 * 365)
 CHILDREN_PER_OPEN_CASE = 7
+STATE = '.last-night/rutland-concern'
 
 
 def list_children():
@@ -96,6 +98,10 @@ def repeat_night(program, top, cases):
     """Each night starts from a copy of the first load."""
     shutil.rmtree(top / cases, ignore_errors=True)
     shutil.copytree(top / f'{cases}-first', top / cases)
+    # A night trusts only the files that are older than the state of the last one, as they were before the copy.
+    time.sleep(1)
+    state = top / cases / STATE
+    state.chmod(state.stat().st_mode)
     return sync(program, top, cases, NEXT_DAY)
 
 
@@ -115,7 +121,7 @@ def time_programs(programs, top):
         seconds, memory, _ = results[name]
         ratios = ''.join(f', which is {seconds / other[0]:.2f} times the other build' for other in others)
         print(f'The {name} takes {seconds:.1f} s in {memory:.0f} MB{ratios}', flush=True)
-    state = json.loads((top / 'cases-0/.last-night/rutland-concern').read_text())
+    state = json.loads((top / 'cases-0' / STATE).read_text())
     print(f'Of {json.loads(results["first load"][2])["created"]:,} children, {state["measurements"]["open"]["case"]:,} '
           f'are open, and the night changes {json.loads(results["night"][2])["changed"]:,}', flush=True)
     return results['night'][0] + results['list'][0]
