@@ -112,9 +112,9 @@ prepare_with_manual() {
   configure_build -Dcli=true -Dtests=true -Dintrospection=true -Ddocs=true "$@"
 }
 
-# prepare_clang FOLDER LEVEL C-ARGUMENTS: LEVEL is the optimisation. Warnings are errors with gcc alone, because clang has others. A report needs only
-# line numbers, and full debugging information makes the build much slower. So do the default linker, and code to
-# carry on after an error. GLib casts callbacks to general types, so that check is off.
+# prepare_clang FOLDER LEVEL C-ARGUMENTS: LEVEL is the optimisation. Warnings are errors with gcc alone, because clang has
+# others. A report needs only line numbers, and full debugging information makes the build much slower. So do the default
+# linker, and code to carry on after an error. GLib casts callbacks to general types, so that check is off.
 # Meson tries options without the sanitizers, and would take an unused argument to mean that none is supported.
 prepare_clang() {
   local checks='-gline-tables-only -fno-sanitize=function -fno-sanitize-recover=all -Qunused-arguments'
