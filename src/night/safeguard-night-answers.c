@@ -76,7 +76,13 @@ find_urgent_task (SafeguardPlannedRecord *planned, SafeguardResult *result, GHas
 static SafeguardResult *
 evaluate (const SafeguardNight *self, SafeguardAreaRecord *record, GError **error)
 {
-  return safeguard_area_record_evaluate_now (record, self->now, G_MAXINT64, error);
+  SafeguardResult *result
+      = safeguard_area_record_evaluate_now (record, self->now, G_MAXINT64, error);
+
+  if (result != NULL)
+    result->needs_only_open_work = TRUE;
+
+  return result;
 }
 
 /* An inferred event can start work too, but it is not a row. (transfer full) */
