@@ -18,6 +18,10 @@ sanitizer_options() {
   export TSAN_OPTIONS="suppressions=\"$PWD/tests/tsan.supp\":halt_on_error=1:report_mutex_bugs=0"
 }
 
+# Meson would fill every block of memory, which doubles the time of a short command. The sanitizers find the same faults,
+# and the release check's plain Meson build still fills it.
+leave_memory_unfilled() { export MALLOC_PERTURB_=${MALLOC_PERTURB_:-0}; }
+
 # build_and_test FOLDER [NAME...] [MESON-OPTION...]: a name is a group in tests/groups.toml, or a test. With names, only
 # what their tests need is built.
 build_and_test() {
