@@ -1,3 +1,3 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 test('blanks', python, args: files('test_blanks.py'), depends: libsafeguard, env: stories_env,
-  suite: ['languages', 'extended'], timeout: 600)
+  suite: ['languages', 'extended', 'sweeps'], timeout: 600)
