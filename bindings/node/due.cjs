@@ -4,7 +4,8 @@
 const {checkOptions, refuse, typeOf} = require('./door.cjs');
 
 /** @typedef {{name: string, data: Uint8Array}} File */
-/** @typedef {{files: File[], misnamed: string[], others: number, nights?: object[], paths?: (string | Uint8Array)[]}} Found */
+/** @typedef {{files: File[], misnamed: string[], others: number, nights?: object[], paths?: (string | Uint8Array)[],
+ *   marks?: File[]}} Found */
 
 /** @type {(path: string, isAlone: boolean) => Found} */
 let readPath = () => refuse('wrong-type', 'a browser cannot read a path. Give records, or files with a name and data', 'records');
@@ -93,7 +94,7 @@ function listDue(answerFiles, now, records, when) {
   const nights = [...new Map(found.flatMap(one => one.nights ?? []).map(night => [JSON.stringify(night), night])).values()];
   const inputs = files.length === 0 ? {inputs: []}
     : {found: {'misnamed': found.flatMap(one => one.misnamed), 'other-files': found.reduce((n, one) => n + one.others, 0), nights}};
-  return new DueList(answerFiles('diary', files,
+  return new DueList(answerFiles('diary', [...files, ...found.flatMap(one => one.marks ?? [])],
     {...inputs, ...Object.fromEntries(given), 'model': true, 'today': now, 'at': at ?? now,
       'with-tables': true, 'with-csv': true, 'without-entries': true}),
   found.flatMap(one => one.paths ?? one.files.map(() => /** @type {string | Uint8Array | null} */ (null))));

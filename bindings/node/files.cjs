@@ -74,7 +74,9 @@ function readPath(path, isAlone) {
     const bytes = unescapePath(file.path);
     return Buffer.from(bytes.toString()).equals(bytes) ? bytes.toString() : bytes;
   });
-  return {files, paths, misnamed: [...misnamed], others: answer.found['other-files'], nights: answer.found.nights};
+  const marks = answer.marks.map((/** @type {string} */ file) => readFile(unescapePath(file), MAX_BYTES))
+    .filter((/** @type {Uint8Array | null} */ data) => data?.length).map((/** @type {Uint8Array} */ data) => ({name: 'marks', data}));
+  return {files, paths, marks, misnamed: [...misnamed], others: answer.found['other-files'], nights: answer.found.nights};
 }
 
 /**

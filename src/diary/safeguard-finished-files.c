@@ -15,8 +15,9 @@ typedef struct
   char *rules;
   gint64 instant;
   gsize max_bytes;
-  GHashTable *by_folder; /* of SafeguardFinishedMarks */
-  GHashTable *n_uses;    /* from an id to the number of files and warnings that have it */
+  GHashTable *by_folder;        /* of SafeguardFinishedMarks */
+  SafeguardFinishedMarks *sent; /* for the files that have no path */
+  GHashTable *n_uses;           /* from an id to the number of files and warnings that have it */
 } Search;
 
 static void
@@ -24,6 +25,7 @@ clear_search (Search *self)
 {
   g_free (self->rules);
   g_hash_table_unref (self->by_folder);
+  safeguard_finished_marks_free (self->sent);
   g_hash_table_unref (self->n_uses);
 }
 
@@ -45,10 +47,30 @@ is_unread (const SafeguardBeside *file)
   return file->path != NULL && (file->bytes == NULL || g_bytes_get_size (file->bytes) == 0);
 }
 
+gboolean
+safeguard_file_has_sent_marks (const SafeguardBeside *file)
+{
+  return file->path == NULL && safeguard_bytes_are_finished_marks (file->bytes);
+}
+
+static SafeguardFinishedMarks *
+read_sent_marks (const SafeguardBeside *files, guint n_files, const char *rules)
+{
+  g_autoptr (GPtrArray) texts = g_ptr_array_new ();
+
+  for (guint i = 0; i < n_files; i++)
+    if (safeguard_file_has_sent_marks (&files[i]))
+      g_ptr_array_add (texts, files[i].bytes);
+
+  return safeguard_finished_marks_read (texts, rules);
+}
+
 /* Returns NULL unless the mark of @file applies. */
 static const SafeguardFinishedMark *
 find_mark (const Search *self, const SafeguardBeside *file)
 {
+  if (file->path == NULL)
+    return safeguard_finished_marks_find_text (self->sent, file->bytes, self->instant);
   if (!is_unread (file))
     return NULL;
 
@@ -167,15 +189,23 @@ safeguard_files_find_finished (const SafeguardBeside *files,
   if (found->nights == NULL || options->now.day == 0 || options->policy_day != 0)
     return NULL;
 
-  g_auto (Search) self = {safeguard_finished_digest_rules (options->catalogue, options->now.day),
-                          options->now.instant, MAX_BYTES_PER_FILE * n_files,
+  char *rules = safeguard_finished_digest_rules (options->catalogue, options->now.day);
+
+  if (rules == NULL)
+    return NULL;
+
+  g_auto (Search) self = {rules,
+                          options->now.instant,
+                          MAX_BYTES_PER_FILE * n_files,
                           g_hash_table_new_full (g_str_hash, g_str_equal, g_free,
                                                  (GDestroyNotify)safeguard_finished_marks_free),
+                          read_sent_marks (files, n_files, rules),
                           g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL)};
   g_autofree const SafeguardFinishedMark **marks = g_new0 (const SafeguardFinishedMark *, n_files);
 
-  for (guint i = 0; self.rules != NULL && i < n_files; i++)
-    if ((marks[i] = find_mark (&self, &files[i])) != NULL)
+  for (guint i = 0; i < n_files; i++)
+    if (!safeguard_walk_report_is_misnamed (found, files[i].name)
+        && (marks[i] = find_mark (&self, &files[i])) != NULL)
       add_use (&self, get_marked_id (marks[i]));
   if (g_hash_table_size (self.n_uses) == 0)
     return NULL;
@@ -185,7 +215,7 @@ safeguard_files_find_finished (const SafeguardBeside *files,
   g_array_set_clear_func (survey, clear_surveyed_file);
   g_array_set_size (survey, n_files);
   for (guint i = 0; i < n_files; i++)
-    if (marks[i] == NULL
+    if (marks[i] == NULL && !safeguard_file_has_sent_marks (&files[i])
         && !add_ids_in_file (&self, &files[i],
                              &g_array_index (survey, SafeguardSurveyedFile, i).concern))
       return NULL;

@@ -18,6 +18,9 @@ char *safeguard_finished_describe_group (const SafeguardAreaRecord *record,
 
 /* --- safeguard-finished-files.c */
 
+/* Whether @file is not a record, but a feed's marks that a binding has sent with the records. */
+gboolean safeguard_file_has_sent_marks (const SafeguardBeside *file);
+
 /* What is known about one of a list's files before it is loaded. */
 typedef struct
 {

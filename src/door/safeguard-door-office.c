@@ -4,7 +4,13 @@
 
 #include <string.h>
 
+#include "feed/safeguard-feed-private.h"
 #include "loader/safeguard-loader-private.h"
+#include "safeguard-file-private.h"
+
+/* This is enough for over a million finished records. */
+#define MAX_MARKS_BYTES (256 * 1024 * 1024)
+#define MARKS_START_BYTES 128
 
 /* An uploaded file has a path too, but the other files in its folder have nothing to do with it. */
 static gboolean
@@ -95,8 +101,43 @@ write_file (const SafeguardOfficeFile *file, SafeguardJson *json)
   safeguard_json_end_object (json);
 }
 
+/* A damaged file of marks is left out, because a list would take it for a damaged record. */
+static void
+write_marks_in (const char *folder, SafeguardJson *json)
+{
+  g_autofree char *states = g_build_filename (folder, SAFEGUARD_NIGHT_STATE_FOLDER, NULL);
+  g_autoptr (GPtrArray) paths = safeguard_finished_marks_list_files (states, NULL, MAX_MARKS_BYTES);
+
+  for (guint i = 0; i < paths->len; i++)
+    {
+      g_autoptr (GBytes) start = safeguard_file_peek (paths->pdata[i], MARKS_START_BYTES);
+      g_autofree char *path = g_uri_escape_string (paths->pdata[i], "/", FALSE);
+
+      if (start != NULL && safeguard_bytes_are_finished_marks (start))
+        safeguard_json_put_text (json, path);
+    }
+}
+
+/* The marks of finished records in the folders that were searched. */
+static void
+write_marks (const GPtrArray *files, SafeguardJson *json)
+{
+  g_autoptr (GHashTable) folders = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+
+  safeguard_json_begin_list (json, "marks");
+  for (guint i = 0; i < files->len; i++)
+    {
+      const SafeguardOfficeFile *file = files->pdata[i];
+      char *folder = file->position < 0 ? g_path_get_dirname (file->path) : NULL;
+
+      if (folder != NULL && g_hash_table_add (folders, folder))
+        write_marks_in (folder, json);
+    }
+  safeguard_json_end_array (json);
+}
+
 static char *
-write_files (const GPtrArray *files, SafeguardWalkReport *found)
+write_files (const GPtrArray *files, SafeguardWalkReport *found, gboolean is_for_list)
 {
   g_autoptr (GPtrArray) unread = g_ptr_array_new ();
   g_autoptr (SafeguardJson) json = safeguard_json_new ();
@@ -120,6 +161,8 @@ write_files (const GPtrArray *files, SafeguardWalkReport *found)
   g_ptr_array_add (unread, NULL);
   safeguard_json_add_texts (json, "unread", (const char *const *)unread->pdata);
   safeguard_walk_report_write (found, json);
+  if (is_for_list)
+    write_marks (files, json);
   safeguard_json_end_object (json);
 
   return safeguard_json_to_text (json);
@@ -142,7 +185,7 @@ safeguard_door_find_office (const char *const *paths,
 
   safeguard_office_files_find_nights (files, &found);
 
-  return write_files (files, &found);
+  return write_files (files, &found, FALSE);
 }
 
 char *
@@ -172,5 +215,5 @@ safeguard_door_find_records (const char *const *paths, const char *const *names,
         }
     }
 
-  return write_files (files, &found);
+  return write_files (files, &found, TRUE);
 }

@@ -32,7 +32,8 @@ enum
 
 struct _SafeguardFinishedMarks
 {
-  GHashTable *by_name;
+  GHashTable *index; /* of the marks, by the value @key */
+  guint key;
   GPtrArray *texts; /* that the marks point into */
 };
 
@@ -103,22 +104,32 @@ safeguard_finished_mark_has_stamp_of (const SafeguardFinishedMark *self, const c
   return g_strcmp0 (stamp, self->stamp) == 0;
 }
 
+static gboolean
+is_in_force (const SafeguardFinishedMark *self, gint64 instant)
+{
+  return instant >= self->since && instant < self->until;
+}
+
+/* (transfer full) */
+static char *
+digest_bytes (GBytes *bytes)
+{
+  return safeguard_finished_make_digest (g_bytes_get_data (bytes, NULL), g_bytes_get_size (bytes));
+}
+
 gboolean
 safeguard_finished_mark_applies (const SafeguardFinishedMark *self,
                                  const char *path,
                                  gint64 instant)
 {
-  if (instant < self->since || instant >= self->until)
+  if (!is_in_force (self, instant))
     return FALSE;
   safeguard_file_note_input (path);
   if (safeguard_finished_mark_has_stamp_of (self, path))
     return TRUE;
 
   g_autoptr (GBytes) text = safeguard_file_peek (path, SAFEGUARD_FUND_MAX_BYTES);
-  g_autofree char *digest = text != NULL
-                                ? safeguard_finished_make_digest (g_bytes_get_data (text, NULL),
-                                                                  g_bytes_get_size (text))
-                                : NULL;
+  g_autofree char *digest = text != NULL ? digest_bytes (text) : NULL;
 
   return g_strcmp0 (digest, self->text_digest) == 0;
 }
@@ -187,30 +198,56 @@ read_line (SafeguardFinishedMarks *self, char *line)
                                 .n_rows = (guint)read_number (values[N_ROWS]),
                                 .is_order_assumed = read_number (values[IS_ORDER_ASSUMED]) != 0};
 
-  g_hash_table_replace (self->by_name, values[NAME], g_memdup2 (&mark, sizeof mark));
+  g_hash_table_replace (self->index, values[self->key], g_memdup2 (&mark, sizeof mark));
 }
 
+/* Takes @text. */
 static void
-read_file (SafeguardFinishedMarks *self, const char *path, const char *rules, gsize max_bytes)
+read_text (SafeguardFinishedMarks *self, char *text, const char *rules)
 {
-  GStatBuf about;
-  g_autofree char *text = NULL;
-
-  if (g_stat (path, &about) != 0 || !S_ISREG (about.st_mode) || (guint64)about.st_size > max_bytes
-      || !g_file_get_contents (path, &text, NULL, NULL))
-    return;
-
   char *rest = text;
   const char *stated = take_value (&rest, '\n');
   g_autofree char *digest
       = rest != NULL ? safeguard_finished_make_digest (rest, strlen (rest)) : NULL;
   const char *own_rules = take_value (&rest, '\n');
 
+  g_ptr_array_add (self->texts, text);
   if (g_strcmp0 (digest, stated) != 0 || (rules != NULL && g_strcmp0 (rules, own_rules) != 0))
     return;
   while (rest != NULL)
     read_line (self, take_value (&rest, '\n'));
-  g_ptr_array_add (self->texts, g_steal_pointer (&text));
+}
+
+static SafeguardFinishedMarks *
+new_marks (guint key)
+{
+  SafeguardFinishedMarks *self = g_new (SafeguardFinishedMarks, 1);
+
+  *self = (SafeguardFinishedMarks){g_hash_table_new_full (g_str_hash, g_str_equal, NULL, g_free),
+                                   key, g_ptr_array_new_with_free_func (g_free)};
+
+  return self;
+}
+
+GPtrArray *
+safeguard_finished_marks_list_files (const char *folder, const char *feed, gsize max_bytes)
+{
+  GPtrArray *paths = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GDir) states = g_dir_open (folder, 0, NULL);
+
+  for (const char *name; states != NULL && (name = g_dir_read_name (states)) != NULL;)
+    {
+      g_autofree char *path = g_build_filename (folder, name, NULL);
+      GStatBuf about;
+
+      if (g_str_has_prefix (name, SAFEGUARD_FINISHED_PREFIX)
+          && (feed == NULL || g_str_equal (name + strlen (SAFEGUARD_FINISHED_PREFIX), feed))
+          && g_stat (path, &about) == 0 && S_ISREG (about.st_mode)
+          && (guint64)about.st_size <= max_bytes)
+        g_ptr_array_add (paths, g_steal_pointer (&path));
+    }
+
+  return paths;
 }
 
 SafeguardFinishedMarks *
@@ -219,19 +256,13 @@ safeguard_finished_marks_load (const char *folder,
                                const char *rules,
                                gsize max_bytes)
 {
-  SafeguardFinishedMarks *self = g_new (SafeguardFinishedMarks, 1);
-  g_autoptr (GDir) states = g_dir_open (folder, 0, NULL);
+  SafeguardFinishedMarks *self = new_marks (NAME);
+  g_autoptr (GPtrArray) paths = safeguard_finished_marks_list_files (folder, feed, max_bytes);
+  char *text;
 
-  *self = (SafeguardFinishedMarks){g_hash_table_new_full (g_str_hash, g_str_equal, NULL, g_free),
-                                   g_ptr_array_new_with_free_func (g_free)};
-  for (const char *name; states != NULL && (name = g_dir_read_name (states)) != NULL;)
-    if (g_str_has_prefix (name, SAFEGUARD_FINISHED_PREFIX)
-        && (feed == NULL || g_str_equal (name + strlen (SAFEGUARD_FINISHED_PREFIX), feed)))
-      {
-        g_autofree char *path = g_build_filename (folder, name, NULL);
-
-        read_file (self, path, rules, max_bytes);
-      }
+  for (guint i = 0; i < paths->len; i++)
+    if (g_file_get_contents (paths->pdata[i], &text, NULL, NULL))
+      read_text (self, text, rules);
 
   return self;
 }
@@ -239,7 +270,7 @@ safeguard_finished_marks_load (const char *folder,
 void
 safeguard_finished_marks_free (SafeguardFinishedMarks *self)
 {
-  g_hash_table_unref (self->by_name);
+  g_hash_table_unref (self->index);
   g_ptr_array_unref (self->texts);
   g_free (self);
 }
@@ -247,5 +278,51 @@ safeguard_finished_marks_free (SafeguardFinishedMarks *self)
 const SafeguardFinishedMark *
 safeguard_finished_marks_find (const SafeguardFinishedMarks *self, const char *name)
 {
-  return g_hash_table_lookup (self->by_name, name);
+  return g_hash_table_lookup (self->index, name);
+}
+
+/* --- marks that come with the records' texts, instead of with their paths */
+
+gboolean
+safeguard_bytes_are_finished_marks (GBytes *bytes)
+{
+  constexpr gsize line_length = 33; /* of a digest and its line feed */
+  gsize size;
+  const char *text = g_bytes_get_data (bytes, &size);
+
+  if (size < 2 * line_length)
+    return FALSE;
+  for (gsize i = 0; i < 2 * line_length; i++)
+    if ((i + 1) % line_length == 0 ? text[i] != '\n' : !g_ascii_isxdigit (text[i]))
+      return FALSE;
+
+  return TRUE;
+}
+
+SafeguardFinishedMarks *
+safeguard_finished_marks_read (const GPtrArray *texts, const char *rules)
+{
+  SafeguardFinishedMarks *self = new_marks (TEXT_DIGEST);
+
+  for (guint i = 0; i < texts->len; i++)
+    read_text (
+        self,
+        g_strndup (g_bytes_get_data (texts->pdata[i], NULL), g_bytes_get_size (texts->pdata[i])),
+        rules);
+
+  return self;
+}
+
+const SafeguardFinishedMark *
+safeguard_finished_marks_find_text (const SafeguardFinishedMarks *self,
+                                    GBytes *record,
+                                    gint64 instant)
+{
+  if (g_hash_table_size (self->index) == 0 || g_bytes_get_size (record) == 0)
+    return NULL;
+
+  g_autofree char *digest = digest_bytes (record);
+  const SafeguardFinishedMark *mark = g_hash_table_lookup (self->index, digest);
+
+  return mark != NULL && is_in_force (mark, instant) ? mark : NULL;
 }

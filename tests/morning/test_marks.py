@@ -198,6 +198,44 @@ class Rows(Twins):
         self.forge(rules=digest(b'another build'))
         self.assertFalse(self.is_hidden())
 
+    def list_in_python(self, folder, later=0, **keys):
+        return safeguard.list_due(folder / 'cases', at=f'{self.day + days(later)}T08:00', packs=folder / 'ours.yaml',
+                                  **keys)
+
+    def list_in_node(self):
+        script = """require(process.argv[1]).Area.open('rutland', {packs: ['ours.yaml'], now: process.argv[2]})
+            .then(area => console.log(area.listDue('cases').toCsv()))"""
+        return subprocess.check_output(['node', '-e', script, os.environ['SAFEGUARD_NODE'], f'{self.day}T08:00'],
+                                       cwd=self.marked, text=True)
+
+    def test_python_lists_the_same_with_marks(self):
+        (self.plain / MARKS).unlink()
+        for name, text in ('other.txt', ''), ('copy.json', self.read('done-07')), ('x.json.bak', self.read('done-08')):
+            self.write(f'cases/{name}', text)
+            for keys in {}, {'by': 'team'}:
+                marked, plain = (self.list_in_python(folder, **keys) for folder in self.folders)
+                for result in (lambda due: [(row['record'], row['state']) for row in due],
+                               lambda due: (due.n_records, due.incomplete, due.headline)):
+                    self.assertEqual(result(marked), result(plain), name)
+
+    @unittest.skipUnless('SAFEGUARD_NODE' in os.environ, 'Node.js is not installed')
+    def test_the_bindings_use_a_mark_only_for_its_own_text_and_dates(self):
+        self.assertNotIn('done-05', read_ids(self.list_in_node()))
+        self.forge()
+        self.assertEqual([any(row['record'] == 'done-05' for row in self.list_in_python(self.marked, later))
+                          for later in (-1, 0, 56)], [True, False, True])
+        self.assertNotIn('done-05', read_ids(self.list_in_node()))
+        self.write('cases/done-05.json', self.read('done-05') + '\n')
+        self.assertIn('done-05', [row['record'] for row in self.list_in_python(self.marked)])
+        self.assertIn('done-05', read_ids(self.list_in_node()))
+
+    def test_damaged_marks_do_not_make_a_list_incomplete(self):
+        text = (self.marked / MARKS).read_text()
+        for damaged in text[:-1], text[:40], '', 'x' + text:
+            (self.marked / MARKS).write_text(damaged)
+            due = self.list_in_python(self.marked)
+            self.assertEqual((due.incomplete, due.n_records), (False, len(self.rows)))
+
     def test_a_mark_lapses_when_a_pack_comes_into_force(self):
         self.write('ours.yaml', OVERLAY.replace('2018-01-01', str(TODAY + days(3))))
         for folder in self.folders:

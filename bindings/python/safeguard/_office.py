@@ -47,8 +47,17 @@ def name_each(files: Iterable[OfficeFile]) -> List[str]:
     return [one.name or f'file {number}' for number, one in enumerate(files, 1)]
 
 
+def _unescape(path: str) -> str:
+    return os.fsdecode(urllib.parse.unquote_to_bytes(path))
+
+
 def find_files(verb: str, given: Iterable[OfficeFile]) -> Tuple[List[OfficeFile], Dict[str, Any]]:
     """Returns the files that the command would read, and the request's members about the rest."""
+    return find_files_and_marks(verb, given)[:2]
+
+
+def find_files_and_marks(verb: str, given: Iterable[OfficeFile]) -> Tuple[List[OfficeFile], Dict[str, Any], List[str]]:
+    """It also returns the paths of the marks with which a list can skip finished records."""
     named = list(given)
     answer = _library.find_files(verb, [_encode_path(one.file) if one.is_searched else None for one in named],
                                  [encode(str(one.name or '')) for one in named])
@@ -57,10 +66,11 @@ def find_files(verb: str, given: Iterable[OfficeFile]) -> Tuple[List[OfficeFile]
         if found['position'] is not None:
             given_file: OfficeFile = named[found['position']]
             return given_file
-        file = os.fsdecode(urllib.parse.unquote_to_bytes(found['path'])) if found['path'] else b''
+        file = _unescape(found['path']) if found['path'] else b''
         return OfficeFile(found['name'], file, found['folder'], found['beside'])
 
-    return [to_file(found) for found in answer['files']], {key: answer[key] for key in ('unread', 'found')}
+    return ([to_file(found) for found in answer['files']], {key: answer[key] for key in ('unread', 'found')},
+            [_unescape(path) for path in answer.get('marks', ())])
 
 
 def read_found(path: str) -> bytes:
