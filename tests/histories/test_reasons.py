@@ -160,6 +160,7 @@ class DescribedHarm(unittest.TestCase):
                     'Mother said that dad hit Amy with a stick.', 'Mother said that she hit the toddler with a shoe.',
                     'Mother disclosed physical abuse of the twins by their father.',
                     'Mother said he is being exploited by a gang.',
+                    'She told her teacher that dad hit her, and mum reported domestic abuse.',
                     'Mum reported that she is being exploited by older men.')
         self.expect(True, ['facts sexual-abuse'], 'Mother said that he hit her.')
 
@@ -331,6 +332,7 @@ class OtherRecords(unittest.TestCase):
         self.expect(True, NEGLECT, 'She disclosed the abuse to her teacher.')
         self.expect(True, 'There is domestic abuse at home.', 'She disclosed abuse by her uncle.')
         self.expect(True, RAPED, *CRUELTY, 'He told his teacher that he was shaken by his father.')
+        self.expect(True, 'The child has non-accidental injuries.', CRUELTY[2])
         for account in NOT_BLOWS:
             self.expect(True, account, BELT)
         for words in CRUELTY:
