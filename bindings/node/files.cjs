@@ -75,7 +75,8 @@ function readPath(path, isAlone) {
     return Buffer.from(bytes.toString()).equals(bytes) ? bytes.toString() : bytes;
   });
   const marks = answer.marks.map((/** @type {string} */ file) => readFile(unescapePath(file), MAX_BYTES))
-    .filter((/** @type {Uint8Array | null} */ data) => data?.length).map((/** @type {Uint8Array} */ data) => ({name: 'marks', data}));
+    .filter((/** @type {Uint8Array | null} */ data) => data?.length)
+    .map((/** @type {Uint8Array} */ data) => ({name: '.finished-marks', data}));
   return {files, paths, marks, misnamed: [...misnamed], others: answer.found['other-files'], nights: answer.found.nights};
 }
 

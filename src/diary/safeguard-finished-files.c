@@ -50,7 +50,9 @@ is_unread (const SafeguardBeside *file)
 gboolean
 safeguard_file_has_sent_marks (const SafeguardBeside *file)
 {
-  return file->path == NULL && safeguard_bytes_are_finished_marks (file->bytes);
+  return file->path == NULL && file->name != NULL
+         && g_str_has_prefix (file->name, SAFEGUARD_FINISHED_PREFIX)
+         && safeguard_bytes_are_finished_marks (file->bytes);
 }
 
 static SafeguardFinishedMarks *

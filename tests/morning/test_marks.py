@@ -229,6 +229,10 @@ class Rows(Twins):
         self.assertIn('done-05', [row['record'] for row in self.list_in_python(self.marked)])
         self.assertIn('done-05', read_ids(self.list_in_node()))
 
+    def test_a_record_that_looks_like_marks_is_reported(self):
+        self.write('cases/done-05.json', (self.marked / MARKS).read_text())
+        self.assertIn('unreadable', [row['state'] for row in self.list_in_python(self.marked)])
+
     def test_damaged_marks_do_not_make_a_list_incomplete(self):
         text = (self.marked / MARKS).read_text()
         for damaged in text[:-1], text[:40], '', 'x' + text:
