@@ -287,6 +287,22 @@ void safeguard_other_names_add_notices (const SafeguardContext *context,
 SafeguardDocument *safeguard_other_names_respell (const SafeguardFields *fields,
                                                   const SafeguardNode *given);
 
+/* --- safeguard-harm.c */
+
+#define SAFEGUARD_SENTENCE_ENDS ".;!?\n"
+#define SAFEGUARD_NO_FACTS "-"
+
+/* The signs of harm that @text states, with spaces between them, or SAFEGUARD_NO_FACTS. Danger is
+ * left out if it @has_own_check. (transfer full) */
+char *safeguard_harm_name_facts (const char *text, gboolean has_own_check);
+/* Adds the harm in a record's first account to @known, which holds static strings. */
+void safeguard_harm_add_account (GPtrArray *known, const char *text);
+gboolean safeguard_harm_has_injury (const GPtrArray *known);
+/* Whether all the harm that @text states is @known. Harm that cannot be named is never known. */
+gboolean safeguard_harm_repeats_account (GPtrArray *known, const char *text);
+/* Whether @sentence is only a clinician's own finding about an injury. */
+gboolean safeguard_harm_is_finding (const char *sentence);
+
 /* --- safeguard-text-reading.c */
 
 /* Text is read if its field is for prose, the rules cover that field of this @type of event, and
