@@ -34,9 +34,6 @@ PATTERN (BLOW_BEFORE_MOTHER, "(" STRIKES "|physical(ly)?)( \\S+){0,40} (mother|m
 PATTERN (NAMES_A_CHILD,
          "him|them|child|children|kids?|baby|infant|toddler|twins|boys?|girls?|sons?|daughters?|"
          "belt|cane|slipper")
-PATTERN (CRUELTY_TO_CHILD,
-         "(threw|throws|thrown|(push|dragg?|lock|starv|burn|scald)(e?s|ed)|tied|ties) "
-         "(him|them|the (child|children|kids|baby|toddler|boys?|girls?))")
 PATTERN (EXPLOITING, "exploit\\w++(?! (his|her|their|the) trust)")
 
 /* Words that the reader takes for abuse, but that do not say what was done. */
@@ -44,6 +41,19 @@ static SafeguardPattern general_words
     = {"abus\\w+|(sexual|indecent)(ly)?[-\\s]+assault\\w*|harm\\w*|hurts?|"
        "(mis|mal|ill[-\\s]+)treat\\w*|hit\\s+the\\s+family\\s+hard|"
        "(badly|visibly)\\s+shaken(?!\\s+by)"};
+
+/* The rest of a clause, in text that has not been normalised. It ends at punctuation, a joining
+ * word, or the next thing that is done to someone. */
+#define REST_OF_CLAUSE                                                                             \
+  "(\\s+(?!(and|but|or|then|also|plus|as|who|while|when|before|after|until|because)\\b|"           \
+  "\\w+(ed|s|ing)\\s+(him|her|them|me|us|the)\\b)\\w[\\w'’-]*)*"
+static SafeguardPattern blow_clause = {
+    "(" STRIKES
+    "|shaken|physical(ly)?\\s+(abus|assault|chastis|punish)\\w+|belt|cane|slipper)" REST_OF_CLAUSE};
+/* Something that was done to a parent, such as "locked her mum in the flat". */
+static SafeguardPattern parent_clause = {"(?!(by|that|and|but|when|her|his|their|the|my|said|says|"
+                                         "told|tells)\\b)\\w+\\s+((her|his|their|the|my)\\s+)?"
+                                         "(mum|mother|partner|wife)(?!['’])" REST_OF_CLAUSE};
 
 static gboolean
 has_fact (GPtrArray *facts, const char *fact)
@@ -73,7 +83,15 @@ states (const char *text, SafeguardSaid said, const char *fact)
   return has_fact (facts, fact);
 }
 
-/* Domestic abuse gets its own check, so a blow to the mother needs no other. */
+/* Domestic abuse gets its own check, so harm to the mother needs no other. */
+static gboolean
+is_about_mother (const char *sentence, const GPtrArray *facts)
+{
+  return count_listed (facts, "between-adults") > 0 && says (sentence, &PATTERN_MOTHER_IS_SUBJECT)
+         && !says (sentence, &PATTERN_BLOW_BEFORE_MOTHER)
+         && !says (sentence, &PATTERN_NAMES_A_CHILD);
+}
+
 static gboolean
 describes_blow (const char *sentence, SafeguardSaid said)
 {
@@ -84,27 +102,36 @@ describes_blow (const char *sentence, SafeguardSaid said)
 
   add_facts (facts, sentence, said, FALSE);
 
-  gboolean is_to_mother = count_listed (facts, "between-adults") > 0
-                          && says (sentence, &PATTERN_MOTHER_IS_SUBJECT)
-                          && !says (sentence, &PATTERN_BLOW_BEFORE_MOTHER)
-                          && !says (sentence, &PATTERN_NAMES_A_CHILD);
-
-  return has_fact (facts, "abuse") && !is_to_mother;
+  return has_fact (facts, "abuse") && !is_about_mother (sentence, facts);
 }
 
-/* Whether @sentence says what else was done to a child, such as starving them. */
+static void
+leave_out (char **text, SafeguardPattern *pattern)
+{
+  g_autofree char *whole = *text;
+
+  *text = safeguard_pattern_replace (pattern, whole, "");
+}
+
+/* Whether @sentence says what else was done to a child, such as starving them. No list could hold
+ * every such act, so this asks whether the reader still finds abuse without the other harm. */
 static gboolean
 describes_cruelty (const char *sentence, SafeguardSaid said)
 {
   g_autoptr (GPtrArray) facts = g_ptr_array_new ();
 
   add_facts (facts, sentence, said, FALSE);
-  if (!has_fact (facts, "abuse"))
+  if (!has_fact (facts, "abuse") || is_about_mother (sentence, facts))
     return FALSE;
-  if (count_listed (facts, "between-adults") > 0 || says (sentence, &PATTERN_BLOW))
-    return says (sentence, &PATTERN_CRUELTY_TO_CHILD);
 
-  g_autofree char *rest = safeguard_pattern_replace (&general_words, sentence, "");
+  gboolean is_between_adults = count_listed (facts, "between-adults") > 0;
+  g_autofree char *rest = g_strdup (sentence);
+
+  if (is_between_adults || says (sentence, &PATTERN_BLOW))
+    leave_out (&rest, &blow_clause);
+  if (is_between_adults)
+    leave_out (&rest, &parent_clause);
+  leave_out (&rest, &general_words);
 
   return states (rest, said, "abuse");
 }
@@ -130,6 +157,12 @@ any_sentence (const char *text,
 }
 
 gboolean
+safeguard_text_describes_blow (const char *text)
+{
+  return any_sentence (text, SAFEGUARD_SAID_PRESENT, describes_blow);
+}
+
+gboolean
 safeguard_text_describes_cruelty (const char *text)
 {
   return any_sentence (text, SAFEGUARD_SAID_PRESENT, describes_cruelty);
@@ -141,7 +174,7 @@ safeguard_harm_name_facts (const char *text, gboolean has_own_check)
   g_autoptr (GPtrArray) facts = g_ptr_array_new_null_terminated (0, NULL, TRUE);
 
   add_facts (facts, text, SAFEGUARD_SAID_PRESENT, has_own_check);
-  if (has_fact (facts, "abuse") && any_sentence (text, SAFEGUARD_SAID_PRESENT, describes_blow))
+  if (has_fact (facts, "abuse") && safeguard_text_describes_blow (text))
     g_ptr_array_add (facts, (gpointer) "blow");
   if (has_fact (facts, "abuse") && safeguard_text_describes_cruelty (text))
     g_ptr_array_add (facts, (gpointer) "cruelty");
@@ -155,8 +188,8 @@ safeguard_harm_name_facts (const char *text, gboolean has_own_check)
 /* --- comparing text with a record's first account */
 
 /* The facts that best say which harm @text has as @said. A general fact counts only if there is no
- * specific one, because "abuse" is also found in "sexual abuse". It does count if it is the only
- * fact for a blow. (transfer container) */
+ * specific one, because "abuse" is also found in "sexual abuse". A blow or other cruelty takes
+ * the place of "abuse". (transfer container) */
 static GPtrArray *
 list_harm (const char *text, SafeguardSaid said)
 {
@@ -171,8 +204,10 @@ list_harm (const char *text, SafeguardSaid said)
 
   for (guint i = facts->len; i-- > 0;)
     if (safeguard_reason_rules_have (vague, facts->pdata[i])
-        && !(has_blow && g_str_equal (facts->pdata[i], "abuse")))
+        || ((has_blow || has_cruelty) && g_str_equal (facts->pdata[i], "abuse")))
       g_ptr_array_remove_index (facts, i);
+  if (has_blow)
+    g_ptr_array_add (facts, (gpointer) "blow");
   if (has_cruelty)
     g_ptr_array_add (facts, (gpointer) "cruelty");
 
@@ -185,8 +220,8 @@ safeguard_harm_add_account (GPtrArray *known, const char *text)
   g_ptr_array_extend_and_steal (known, list_harm (text, SAFEGUARD_SAID_PRESENT));
   g_ptr_array_extend_and_steal (known, list_harm (text, SAFEGUARD_SAID_PAST));
   /* The account may also give the injury that the blow caused. */
-  if (any_sentence (text, SAFEGUARD_SAID_PRESENT, describes_blow))
-    g_ptr_array_add (known, (gpointer) "abuse");
+  if (safeguard_text_describes_blow (text))
+    g_ptr_array_add (known, (gpointer) "blow");
 }
 
 gboolean
@@ -195,17 +230,21 @@ safeguard_harm_has_injury (const GPtrArray *known)
   return count_listed (known, "injuries") > 0;
 }
 
-/* Whether @text uses the general word @fact for a more specific harm that is @known. */
+/* Whether @fact, from @text, is harm that is @known in more general or more specific words. */
 static gboolean
-is_plainer_word (GPtrArray *known, const char *text, const char *fact)
+is_known_in_other_words (GPtrArray *known, const char *text, const char *fact)
 {
   if (g_str_equal (fact, "exploitation"))
     return count_listed (known, "exploiting") > 0;
-  if (g_str_equal (fact, "cruelty"))
+  if (g_str_equal (fact, "blow") || g_str_equal (fact, "cruelty"))
     return has_fact (known, "abuse");
+  if (!g_str_equal (fact, "abuse"))
+    return FALSE;
+  if (says (text, &PATTERN_BLOW))
+    return has_fact (known, "blow");
 
-  return g_str_equal (fact, "abuse") && count_listed (known, "called-abuse") > 0
-         && !says (text, &PATTERN_BLOW);
+  return has_fact (known, "blow") || has_fact (known, "cruelty")
+         || count_listed (known, "called-abuse") > 0;
 }
 
 gboolean
@@ -214,7 +253,8 @@ safeguard_harm_repeats_account (GPtrArray *known, const char *text)
   g_autoptr (GPtrArray) stated = list_harm (text, SAFEGUARD_SAID_PRESENT);
 
   for (guint i = 0; i < stated->len; i++)
-    if (!has_fact (known, stated->pdata[i]) && !is_plainer_word (known, text, stated->pdata[i]))
+    if (!has_fact (known, stated->pdata[i])
+        && !is_known_in_other_words (known, text, stated->pdata[i]))
       return FALSE;
 
   return stated->len > 0;

@@ -22,8 +22,16 @@ ENQUIRY = (f'{KEEPER} sexual-abuse; referral-received; referral-decided; strateg
            'wait 9')
 BELT = 'He told his teacher that dad hit him with a belt.'
 BOTH = 'She said that her uncle raped her and that dad hit her with a belt.'
-CRUELTY = ('He told his teacher that dad threw him down the stairs.', 'She said that dad starved her.',
-           'She told her teacher that dad locked her in a cupboard.', 'He told his teacher that dad had shaken him.')
+ATTACKS = ('He told his teacher that dad threw him down the stairs.', 'He told his teacher that dad had shaken him.',
+           'She said that dad pushed her down the stairs.', 'She told her teacher that dad stabbed her.')
+STARVED, LOCKED = 'She said that dad starved her.', 'She told her teacher that dad locked her in a cupboard.'
+CRUELTY = (*ATTACKS, STARVED, LOCKED)
+BLOWS_AND_CRUELTY = ('She said that dad hit her and locked her in a cupboard.',
+                     'She told her teacher that dad hits her with a belt and starves her.',
+                     'He said that dad tied him to a chair and punched him.',
+                     'Dad hits him as well as starving him.', 'Dad hit him - locks him in the shed.',
+                     'She said dad hit her locked her in a cupboard.', 'She was beaten and starved by her father.',
+                     'He told his teacher that mum slapped him, then put chilli in his mouth.')
 NOT_BLOWS = ('The child was starved and neglected by his parents.', 'She was raped and assaulted by her uncle.',
              'She was raped by her uncle, who attacked her.', 'She was sexually-assaulted by her uncle.')
 RAPED = 'She was raped by her uncle.'
@@ -172,12 +180,38 @@ class DescribedHarm(unittest.TestCase):
         self.expect(False, ['facts sexual-abuse'], 'She was sexually assaulted by her uncle.',
                     'She was sexually  assaulted by her uncle.',
                     'She said that her uncle hurt her.', 'She has been mistreated by her uncle.')
-        self.expect(False, ['facts abuse', self.note(CRUELTY[0])], *CRUELTY)
+        self.expect(False, ['facts abuse'], *CRUELTY)
         both = 'She was raped by her uncle and locked in a cupboard.'
         self.expect(False, [self.note(both)], both)
         self.expect(True, ['facts domestic-abuse high-risk-domestic-abuse'],
                     'He told his teacher that dad hit mum and threw him down the stairs.',
-                    'Dad hit mum and locked the children in a cupboard.')
+                    'Dad hit mum and locked the children in a cupboard.',
+                    'She said that dad hit mum and locked her in a cupboard.',
+                    'Dad beat mum and tied Jack to the radiator.')
+
+    def test_cruelty_to_a_parent_is_domestic_abuse(self):
+        self.expect(False, ['facts domestic-abuse high-risk-domestic-abuse'], 'Dad hit mum and pushed mum over.',
+                    'He said that dad hit his mum and locked his mum in the flat.', 'Dad strangled mum.',
+                    'Mother said that her partner hit her and locked her in the flat.')
+
+    def test_a_known_blow_explains_only_a_physical_attack(self):
+        blows = ['facts non-accidental-injury', 'observed indicators=discipline/object-or-blow', self.note(BELT)]
+        self.expect(True, blows, STARVED, LOCKED, *BLOWS_AND_CRUELTY)
+        self.expect(False, blows, BELT, *ATTACKS, 'She disclosed physical abuse by her father.',
+                    'Dad slapped her across the face.', 'He gets the belt at home.', 'He was beaten by his stepfather.',
+                    'The child was shaken by his father.', 'He was punched, kicked and slapped by his stepfather.')
+
+    def test_known_cruelty_explains_only_cruelty(self):
+        cruelty = ['observed indicators=discipline/cruel', self.note(LOCKED)]
+        self.expect(True, cruelty, BELT, *ATTACKS, *BLOWS_AND_CRUELTY, self.USED)
+        self.expect(False, cruelty, STARVED, LOCKED, 'She disclosed abuse by her father.')
+
+    def test_a_note_of_both_explains_both(self):
+        for words in BLOWS_AND_CRUELTY:
+            self.expect(False, [self.note(words)], words, BELT, LOCKED)
+
+    def test_a_note_of_a_blow_to_the_mother_does_not_explain_one_to_the_child(self):
+        self.expect(True, [self.note('Mother said that he hit her.')], BELT)
 
     def test_known_cruelty_does_not_explain_a_blow(self):
         for words in NOT_BLOWS:
@@ -332,12 +366,20 @@ class OtherRecords(unittest.TestCase):
         self.expect(True, NEGLECT, 'She disclosed the abuse to her teacher.')
         self.expect(True, 'There is domestic abuse at home.', 'She disclosed abuse by her uncle.')
         self.expect(True, RAPED, *CRUELTY, 'He told his teacher that he was shaken by his father.')
-        self.expect(True, 'The child has non-accidental injuries.', CRUELTY[2])
+        self.expect(True, 'The child has non-accidental injuries.', LOCKED)
         for account in NOT_BLOWS:
             self.expect(True, account, BELT)
         for words in CRUELTY:
             self.expect(False, words, words)
         self.expect(False, 'She is being sexually exploited.', 'She said she was being exploited.')
+
+    def test_a_blow_and_other_cruelty_do_not_explain_each_other(self):
+        self.expect(True, BELT, STARVED, LOCKED, *BLOWS_AND_CRUELTY[:3])
+        self.expect(True, LOCKED, BELT, *ATTACKS, *BLOWS_AND_CRUELTY[:3])
+        self.expect(False, BLOWS_AND_CRUELTY[0], BELT, LOCKED)
+        for account in BELT, LOCKED:
+            self.expect(False, account, 'She disclosed the abuse to her teacher.')
+        self.expect(False, 'She disclosed abuse by her father.', BELT, LOCKED)
 
     def test_a_clinician_can_pass_on_a_disclosure_or_find_other_harm(self):
         self.expect(True, INJURY, 'The doctor said that she told him that dad hit her with a belt.',
