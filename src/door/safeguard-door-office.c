@@ -8,7 +8,6 @@
 #include "loader/safeguard-loader-private.h"
 #include "safeguard-file-private.h"
 
-/* This is enough for over a million finished records. */
 #define MAX_MARKS_BYTES (256 * 1024 * 1024)
 #define MARKS_START_BYTES 128
 
@@ -101,7 +100,7 @@ write_file (const SafeguardOfficeFile *file, SafeguardJson *json)
   safeguard_json_end_object (json);
 }
 
-/* A damaged file of marks is left out, because a list would take it for a damaged record. */
+/* A file that does not start as marks do is left out, or a list would take it for a record. */
 static void
 write_marks_in (const char *folder, SafeguardJson *json)
 {
