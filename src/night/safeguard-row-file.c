@@ -1,79 +1,27 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Reads a CSV file or a workbook of many records' rows. Each line of headings starts a table. */
-#include "safeguard-night-internal.h"
+#include "safeguard-row-file-internal.h"
 
 #include <glib/gstdio.h>
 
 #include "area/safeguard-area-event-private.h"
 #include "feed/safeguard-feed-private.h"
 #include "safeguard-cell-private.h"
-#include "safeguard-document-write-private.h"
 #include "safeguard-event-fields-private.h"
 #include "safeguard-file-whole-private.h"
 #include "safeguard-heading-private.h"
 #include "safeguard-issue-remedy-private.h"
 #include "safeguard-typed-pounds-private.h"
-#include "safeguard-words-prose-private.h"
 #include "safeguard-xls-private.h"
 
 #define DIGITS "0123456789"
 /* No event has this field, so the row is rejected, and the rest of it is searched for danger. */
 #define UNREADABLE "unreadable-cells"
-#define TOO_MANY_CELLS                                                                             \
-  "it has more cells than the headings. Put text that has commas in quotation marks"
 
 static constexpr gsize SAMPLE_BYTES = 64 * 1024;
 static constexpr guint SAMPLE_LINES = 100;
 
-typedef enum
-{
-  RECORD,
-  ID,
-  TYPE,
-  AT,
-  N_REQUIRED,
-} Column;
-
 static const char *const required[N_REQUIRED] = {"record", "id", "type", "at"};
-
-/* The lines below one line of headings. */
-typedef struct
-{
-  GPtrArray *names; /* of the columns, each empty if it has no heading. NULL before any headings */
-  guint columns[N_REQUIRED];
-  GHashTable *types;     /* from the text in the column `type` to its EventType */
-  guint *n_values;       /* for each column */
-  guint n_lines;         /* of data, so far */
-  guint n_short;         /* the lines that have fewer cells than the headings */
-  guint width;           /* the most cells that a line of text can have */
-  gboolean may_continue; /* the last line ended in a note, which may go on in the next */
-} Table;
-
-/* How one table's cells are read for one type of event. */
-typedef struct
-{
-  gboolean is_known;
-  SafeguardRowCellUse uses[]; /* for each column */
-} EventType;
-
-typedef struct
-{
-  SafeguardSource *source;
-  SafeguardSourceTable *whole; /* all the file's tables count as one */
-  SafeguardAreaRecord *trial;
-  const char *name;
-  SafeguardRowCells cells;
-  GString *cell;
-  SafeguardVocabulary *danger_words; /* NULL until they are needed */
-  gboolean has_table;
-
-  /* The text or sheet that is being read. */
-  SafeguardExtract *extract;
-  const SafeguardSheet *sheet; /* or NULL */
-  gboolean has_open_end;       /* the text does not end with a line break */
-  guint first_unread;          /* the first line that looks like a row but is not read; or 0 */
-  Table table;
-} Reader;
 
 /* --- headings */
 
@@ -99,7 +47,7 @@ find_headings (const SafeguardExtractRow *row, guint *columns)
     {
       g_autofree char *name = read_heading (row, i);
 
-      for (Column column = 0; column < N_REQUIRED; column++)
+      for (SafeguardRowFileColumn column = 0; column < N_REQUIRED; column++)
         if (g_str_equal (name, required[column]))
           {
             found |= 1u << column;
@@ -124,9 +72,9 @@ fit_delimiter (const SafeguardExtract *extract, gpointer data)
 }
 
 static void
-end_table (Reader *self)
+end_table (SafeguardRowFileReader *self)
 {
-  Table *table = &self->table;
+  SafeguardRowFileTable *table = &self->table;
 
   for (guint i = 0; table->names != NULL && !(self->sheet != NULL && self->sheet->is_hidden)
                     && i < table->names->len;
@@ -142,12 +90,12 @@ end_table (Reader *self)
   g_clear_pointer (&table->names, g_ptr_array_unref);
   g_clear_pointer (&table->types, g_hash_table_unref);
   g_free (table->n_values);
-  *table = (Table){NULL};
+  *table = (SafeguardRowFileTable){NULL};
 }
 
 /* Some programs end every line but the headings with a delimiter. */
 static guint
-find_width (const Reader *self, const SafeguardExtractRow *headings)
+find_width (const SafeguardRowFileReader *self, const SafeguardExtractRow *headings)
 {
   guint n_lines = 0, least = G_MAXUINT;
 
@@ -165,16 +113,17 @@ find_width (const Reader *self, const SafeguardExtractRow *headings)
 }
 
 static gboolean
-begin_table (Reader *self, const SafeguardExtractRow *row, GError **error)
+begin_table (SafeguardRowFileReader *self, const SafeguardExtractRow *row, GError **error)
 {
   g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
-  Table *table = &self->table;
+  SafeguardRowFileTable *table = &self->table;
 
   end_table (self);
-  *table = (Table){.names = g_ptr_array_new_with_free_func (g_free),
-                   .types = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free),
-                   .n_values = g_new0 (guint, row->n_held),
-                   .width = find_width (self, row)};
+  *table = (SafeguardRowFileTable){
+      .names = g_ptr_array_new_with_free_func (g_free),
+      .types = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, g_free),
+      .n_values = g_new0 (guint, row->n_held),
+      .width = find_width (self, row)};
   find_headings (row, table->columns);
   self->has_table = TRUE;
   for (guint i = 0; i < row->n_held; i++)
@@ -201,7 +150,7 @@ begin_table (Reader *self, const SafeguardExtractRow *row, GError **error)
 
 /* (transfer full) */
 static SafeguardFields *
-find_fields (const Reader *self, const char *type)
+find_fields (const SafeguardRowFileReader *self, const char *type)
 {
   return *type != '\0' ? safeguard_area_record_get_fields (self->trial, type, NULL) : NULL;
 }
@@ -238,15 +187,15 @@ find_use (const char *name, const SafeguardFields *fields, const SafeguardFields
   return field != NULL ? safeguard_field_get_cell_use (field) : SAFEGUARD_ROW_CELL_PROSE;
 }
 
-static const EventType *
-find_type (Reader *self, const SafeguardExtractRow *row)
+const SafeguardRowFileType *
+safeguard_row_file_find_type (SafeguardRowFileReader *self, const SafeguardExtractRow *row)
 {
-  const Table *table = &self->table;
+  const SafeguardRowFileTable *table = &self->table;
 
   safeguard_row_cells_read (&self->cells, row, table->columns[TYPE], SAFEGUARD_ROW_CELL_WORD,
                             self->cell);
 
-  EventType *type = g_hash_table_lookup (table->types, self->cell->str);
+  SafeguardRowFileType *type = g_hash_table_lookup (table->types, self->cell->str);
 
   if (type != NULL)
     return type;
@@ -269,10 +218,10 @@ find_type (Reader *self, const SafeguardExtractRow *row)
   return type;
 }
 
-/* --- lines that are not rows */
+/* --- recognising a line */
 
-static gboolean
-is_date (const SafeguardExtractRow *row, guint column)
+gboolean
+safeguard_row_file_has_date (const SafeguardExtractRow *row, guint column)
 {
   SafeguardCell cell = safeguard_cell_read (safeguard_extract_field (row, column));
   SafeguardDayNumber day;
@@ -283,12 +232,12 @@ is_date (const SafeguardExtractRow *row, guint column)
 
 /* For a line with no headings above it. */
 static gboolean
-looks_like_row (const Reader *self, const SafeguardExtractRow *row)
+looks_like_row (const SafeguardRowFileReader *self, const SafeguardExtractRow *row)
 {
   gboolean has_date = FALSE, has_type = FALSE;
 
   for (guint i = 0; row->n_held >= N_REQUIRED && !has_date && i < row->n_held; i++)
-    has_date = is_date (row, i);
+    has_date = safeguard_row_file_has_date (row, i);
   for (guint i = 0; has_date && !has_type && i < row->n_held; i++)
     {
       g_autoptr (SafeguardFields) fields = find_fields (self, row->held[i]);
@@ -326,137 +275,11 @@ read_footer (const SafeguardExtractRow *row, guint64 *count)
   return n_digits > 0 && g_strv_contains (endings, text + n_digits);
 }
 
-/* (transfer full) */
-static char *
-name_line (const Reader *self, guint line)
-{
-  return self->sheet != NULL ? g_strdup_printf ("row %u of the sheet '%s'", line, self->sheet->name)
-                             : g_strdup_printf ("line %u", line);
-}
-
-typedef struct
-{
-  Reader *reader;
-  const SafeguardExtractRow *row;
-} Line;
-
-/* The parser keeps no cells of a line whose quotation marks are wrong. */
-static void
-append_raw_line (const Line *self, GString *out)
-{
-  gsize length, end = self->row->below;
-  const char *text = safeguard_extract_get_text (self->reader->extract, &length);
-
-  while (end > 0 && strchr ("\r\n", text[end - 1]) != NULL)
-    end--;
-
-  gsize start = end;
-
-  while (start > 0 && strchr ("\r\n", text[start - 1]) == NULL)
-    start--;
-  g_string_append_len (out, text + start, (gssize)(end - start));
-  g_strdelimit (out->str, ",;|\t\"", '\n');
-}
-
-/* Any cell may be part of a note, but may also be under its own heading. */
-static void
-write_stray (gpointer line, SafeguardJson *json)
-{
-  const Line *self = line;
-  const GPtrArray *names = self->reader->table.names;
-  g_autoptr (GString) text = g_string_new (NULL);
-  g_autoptr (GString) cell = g_string_new (NULL);
-
-  safeguard_json_begin_object (json);
-  if (self->row->fault != NULL && self->reader->sheet == NULL)
-    append_raw_line (self, text);
-  for (guint i = 0; i < self->row->n_held; i++)
-    {
-      const char *name = names != NULL && i < names->len ? names->pdata[i] : "";
-
-      safeguard_row_cells_read (NULL, self->row, i, SAFEGUARD_ROW_CELL_ANSWER, cell);
-      if (cell->len == 0)
-        continue;
-      g_string_append_printf (text, "%s%s", text->len > 0 ? ", " : "", cell->str);
-      if (*name != '\0' && !g_str_equal (name, "text"))
-        safeguard_json_add_text (json, name, cell->str);
-    }
-  safeguard_json_add_text (json, "text", text->str);
-  safeguard_json_end_object (json);
-}
-
-static gboolean
-has_danger (Reader *self, const SafeguardExtractRow *row)
-{
-  g_autoptr (SafeguardDocument) line
-      = safeguard_document_write_record ("line", write_stray, &(Line){self, row}, NULL);
-
-  if (self->danger_words == NULL)
-    self->danger_words = safeguard_area_collect_danger_words (self->trial->area);
-
-  return line != NULL
-         && safeguard_row_has_danger (self->danger_words, safeguard_document_get_root (line));
-}
-
-/* Whether the line has a sign as its type, a "yes" to a fact, or words that read as harm. */
-static gboolean
-may_report_harm (Reader *self, const SafeguardExtractRow *row)
-{
-  g_autoptr (SafeguardDocument) line
-      = self->trial->kind->is_about_child
-            ? safeguard_document_write_record ("line", write_stray, &(Line){self, row}, NULL)
-            : NULL;
-
-  if (line == NULL)
-    return FALSE;
-
-  const SafeguardNode *cells = safeguard_document_get_root (line);
-  const char *type = safeguard_node_say (cells, "type"), *text = safeguard_node_say (cells, "text");
-  g_autoptr (SafeguardFields) own
-      = type != NULL ? safeguard_area_record_get_fields (self->trial, type, NULL) : NULL;
-  g_autoptr (SafeguardFields) facts
-      = safeguard_area_record_get_fields (self->trial, SAFEGUARD_EVENT_FACTS, NULL);
-
-  SAFEGUARD_NODE_FOREACH (cell, facts != NULL ? cells : NULL)
-    {
-      const SafeguardField *fact = safeguard_fields_find (facts, cell->key);
-
-      if (fact != NULL && fact->type == SAFEGUARD_FIELD_ANSWER
-          && safeguard_word_to_answer (cell->text) == 1)
-        return TRUE;
-    }
-
-  return (own != NULL && own->sign != NULL)
-         || (text != NULL
-             && safeguard_words_read_prose (text, SAFEGUARD_PROSE_FOR_ALL) >= SAFEGUARD_PROSE_HARM);
-}
-
-static void
-add_stray (Reader *self, const SafeguardExtractRow *row, const char *problem)
-{
-  SafeguardStrayLine stray
-      = {name_line (self, row->line), problem, has_danger (self, row),
-         row->fault != NULL || row->n_held >= N_REQUIRED, may_report_harm (self, row)};
-
-  g_array_append_val (self->source->strays, stray);
-}
-
-/* For a row in a hidden sheet, or with no headings. There may be many, so the fault stands for all
- * but those that report danger. */
-static void
-add_unread (Reader *self, const SafeguardExtractRow *row)
-{
-  if (self->first_unread == 0)
-    self->first_unread = row->line;
-  if (has_danger (self, row))
-    add_stray (self, row, "it was not read, but it reports immediate danger");
-}
-
 /* --- rows */
 
 /* pandas and R number the rows in a first column that has no heading. */
 static gboolean
-is_index (const Reader *self, guint column)
+is_index (const SafeguardRowFileReader *self, guint column)
 {
   return column < self->table.columns[RECORD]
          && self->cell->str[strspn (self->cell->str, DIGITS)] == '\0';
@@ -471,7 +294,7 @@ is_missing_text (SafeguardRowCellUse use, const char *text)
 }
 
 static gboolean
-is_prose (const Reader *self, const EventType *type, guint column)
+is_prose (const SafeguardRowFileReader *self, const SafeguardRowFileType *type, guint column)
 {
   return column < self->table.names->len
          && (type->uses[column] == SAFEGUARD_ROW_CELL_PROSE
@@ -481,9 +304,11 @@ is_prose (const Reader *self, const EventType *type, guint column)
 /* An unquoted comma moves every later cell. Returns the first cell that may have had one, or
  * G_MAXUINT if no value can have moved. */
 static guint
-find_split (const Reader *self, const SafeguardExtractRow *row, const EventType *type)
+find_split (const SafeguardRowFileReader *self,
+            const SafeguardExtractRow *row,
+            const SafeguardRowFileType *type)
 {
-  const Table *table = &self->table;
+  const SafeguardRowFileTable *table = &self->table;
 
   if (self->sheet != NULL || row->n_fields <= table->width)
     return G_MAXUINT;
@@ -498,52 +323,25 @@ find_split (const Reader *self, const SafeguardExtractRow *row, const EventType 
 }
 
 static gboolean
-moves_required (const Table *table, guint split)
+moves_required (const SafeguardRowFileTable *table, guint split)
 {
-  for (Column column = 0; column < N_REQUIRED; column++)
+  for (SafeguardRowFileColumn column = 0; column < N_REQUIRED; column++)
     if (table->columns[column] >= split)
       return TRUE;
 
   return FALSE;
 }
 
-/* An answer after a split may have moved by any number of the extra cells. That is only a guess, so
- * it can raise a warning but is never stored. */
-static void
-check_moved_answers (Reader *self,
-                     const SafeguardExtractRow *row,
-                     const EventType *type,
-                     guint split)
-{
-  guint width = self->table.names->len;
-  g_autofree const char **cells = g_new (const char *, width);
-  SafeguardExtractRow moved = *row;
-
-  moved.held = cells;
-  moved.n_held = moved.n_fields = width;
-  for (guint i = 0; i < width; i++)
-    {
-      cells[i] = "";
-      for (guint j = i; i > split && type->uses[i] == SAFEGUARD_ROW_CELL_ANSWER && j < row->n_held
-                        && j <= i + row->n_fields - self->table.width;
-           j++)
-        if (safeguard_word_to_answer (row->held[j]) == 1)
-          cells[i] = row->held[j];
-    }
-  if (has_danger (self, &moved) || may_report_harm (self, &moved))
-    add_stray (self, &moved, TOO_MANY_CELLS);
-}
-
 /* The row as a JSON object. @bad_column gets the first, from 1, whose cell cannot be used.
  * (transfer full) */
 static char *
-write_row (Reader *self,
+write_row (SafeguardRowFileReader *self,
            const SafeguardExtractRow *row,
-           const EventType *type,
+           const SafeguardRowFileType *type,
            guint split,
            guint *bad_column)
 {
-  const Table *table = &self->table;
+  const SafeguardRowFileTable *table = &self->table;
   g_autoptr (SafeguardJson) json = safeguard_json_new_line ();
   g_autoptr (GString) unreadable = NULL;
 
@@ -582,7 +380,9 @@ write_row (Reader *self,
 
 /* Returns NULL if the cell is empty or cannot be read. (transfer full) */
 static char *
-read_id (Reader *self, const SafeguardExtractRow *row, Column column)
+read_id (SafeguardRowFileReader *self,
+         const SafeguardExtractRow *row,
+         SafeguardRowFileColumn column)
 {
   return safeguard_row_cells_read (&self->cells, row, self->table.columns[column],
                                    SAFEGUARD_ROW_CELL_ID, self->cell)
@@ -592,7 +392,7 @@ read_id (Reader *self, const SafeguardExtractRow *row, Column column)
 }
 
 static void
-explain_cell (Reader *self,
+explain_cell (SafeguardRowFileReader *self,
               SafeguardSourceRecord *record,
               const SafeguardExtractRow *row,
               guint column,
@@ -600,7 +400,7 @@ explain_cell (Reader *self,
 {
   const GPtrArray *names = self->table.names;
   gboolean has_heading = column <= names->len && *(const char *)names->pdata[column - 1] != '\0';
-  g_autofree char *place = name_line (self, row->line);
+  g_autofree char *place = safeguard_row_file_name_line (self, row->line);
   g_autofree char *id = read_id (self, row, ID);
 
   if (id != NULL && is_split)
@@ -617,113 +417,20 @@ explain_cell (Reader *self,
 
 /* Some programs leave out the empty cells at the end of every line. */
 static gboolean
-is_cut (const Reader *self, const SafeguardExtractRow *row)
+is_cut (const SafeguardRowFileReader *self, const SafeguardExtractRow *row)
 {
-  const Table *table = &self->table;
+  const SafeguardRowFileTable *table = &self->table;
 
   return row->fault != NULL || (row->n_fields < table->names->len && table->n_short == 0)
-         || (row->n_fields <= table->columns[AT] + 1 && !is_date (row, table->columns[AT]));
-}
-
-/* Prose has a space after its first comma, which the parser drops from the cells. */
-static gboolean
-starts_as_prose (const SafeguardExtract *lines, const SafeguardExtractRow *line)
-{
-  g_autoptr (GString) raw = g_string_new (NULL);
-
-  append_raw_line (&(Line){&(Reader){.extract = (SafeguardExtract *)lines}, line}, raw);
-
-  const char *end = strchr (raw->str, '\n');
-
-  return end != NULL && end[1] == ' ';
-}
-
-/* Whether @line, which is one of the @lines inside a quoted note, is a whole row. */
-static gboolean
-is_inner_row (Reader *self, const SafeguardExtract *lines, const SafeguardExtractRow *line)
-{
-  const Table *table = &self->table;
-
-  return (line->n_fields >= table->names->len || table->n_short > 0)
-         && !starts_as_prose (lines, line)
-         && strchr (safeguard_extract_field (line, table->columns[RECORD]), ' ') == NULL
-         && is_date (line, table->columns[AT]) && find_type (self, line)->is_known;
-}
-
-/* Whether the first @n_lines of @row could be a whole row, if its quotation mark is only text. They
- * would need a delimiter for each column after the note. */
-static gboolean
-could_end_within (const Reader *self, const SafeguardExtractRow *row, guint n_lines)
-{
-  guint n_cells = 0;
-
-  while (n_cells < row->n_held && strchr (row->held[n_cells], '\n') == NULL)
-    n_cells++;
-  if (self->table.n_short > 0 || row->fault != NULL || n_cells == row->n_held)
-    return TRUE;
-  for (const char *c = row->held[n_cells++]; n_lines > 0; c++)
-    {
-      if (*c == '\0')
-        return TRUE;
-      n_lines -= *c == '\n';
-      n_cells += strchr (",;|\t", *c) != NULL;
-    }
-
-  return n_cells >= self->table.names->len;
-}
-
-/* A note that opens a quotation mark, and does not close it, takes in the lines below. It ends
- * in the middle of another row, but a correctly quoted note ends with its own words. */
-static guint
-count_swallowed_rows (Reader *self, const SafeguardExtractRow *row)
-{
-  g_autoptr (SafeguardExtract) below
-      = row->n_lines > 1 ? safeguard_extract_read_below (self->extract, row) : NULL;
-
-  guint n = below != NULL ? safeguard_extract_get_n_rows (below) : 0;
-  const SafeguardExtractRow *last = n > 0 ? safeguard_extract_get_row (below, n - 1) : NULL;
-
-  if (last == NULL || (last->fault == NULL && !is_date (last, self->table.columns[AT])))
-    return 0;
-
-  /* After a correct note, the cells of its own row make the last line wider than the table. */
-  gboolean ends_as_row
-      = last->n_fields == self->table.names->len && is_inner_row (self, below, last);
-  guint n_rows = 0;
-
-  for (guint i = 0; i < n; i++)
-    {
-      const SafeguardExtractRow *line = safeguard_extract_get_row (below, i);
-
-      n_rows += is_inner_row (self, below, line)
-                && (n_rows > 0 || ends_as_row || could_end_within (self, row, line->line));
-    }
-
-  return n_rows;
-}
-
-/* Each of those lines is searched for danger under its own headings. */
-static void
-add_swallowed_rows (Reader *self, const SafeguardExtractRow *row)
-{
-  SafeguardExtract *whole = self->extract;
-  g_autoptr (SafeguardExtract) below = safeguard_extract_read_below (whole, row);
-
-  self->extract = below;
-  for (guint i = 0; below != NULL && i < safeguard_extract_get_n_rows (below); i++)
-    {
-      SafeguardExtractRow line = *safeguard_extract_get_row (below, i);
-
-      line.line += row->line;
-      if (is_inner_row (self, below, &line) || has_danger (self, &line))
-        add_stray (self, &line, "it is inside the quotation marks of an earlier line");
-    }
-  self->extract = whole;
+         || (row->n_fields <= table->columns[AT] + 1
+             && !safeguard_row_file_has_date (row, table->columns[AT]));
 }
 
 /* An unquoted line break in a note ends its line there. */
 static gboolean
-ends_in_note (const Reader *self, const SafeguardExtractRow *row, const EventType *type)
+ends_in_note (const SafeguardRowFileReader *self,
+              const SafeguardExtractRow *row,
+              const SafeguardRowFileType *type)
 {
   const GPtrArray *names = self->table.names;
   guint last = row->n_fields - 1;
@@ -736,46 +443,49 @@ ends_in_note (const Reader *self, const SafeguardExtractRow *row, const EventTyp
 }
 
 static void
-add_row (Reader *self, const SafeguardExtractRow *row, gboolean is_last)
+add_row (SafeguardRowFileReader *self, const SafeguardExtractRow *row, gboolean is_last)
 {
-  Table *table = &self->table;
-  const EventType *type = find_type (self, row);
+  SafeguardRowFileTable *table = &self->table;
+  const SafeguardRowFileType *type = safeguard_row_file_find_type (self, row);
   g_autofree char *id = read_id (self, row, RECORD);
   guint n_ambiguous = self->cells.n_ambiguous;
-  guint n_swallowed = count_swallowed_rows (self, row);
+  guint n_swallowed = safeguard_row_file_count_swallowed (self, row);
   guint split = find_split (self, row, type), n_rows = self->whole->n_rows;
 
   table->n_lines++;
   if (is_last && self->has_open_end && is_cut (self, row))
     {
-      add_stray (self, row, "it is incomplete");
+      safeguard_row_file_add_stray (self, row, "it is incomplete");
       safeguard_hold_reasons_add (self->source->faults, "cut",
                                   "the file ends in the middle of line %u", row->line);
     }
   else if (row->fault != NULL)
-    add_stray (self, row, row->fault);
+    safeguard_row_file_add_stray (self, row, row->fault);
   /* A correct note that ends with a copy of a row has the same bytes, so the night goes on. */
   else if (n_swallowed == 1)
-    add_stray (self, row, "its quotation marks take in a line that may be another row");
+    safeguard_row_file_add_stray (self, row,
+                                  "its quotation marks take in a line that may be another row");
   else if (n_swallowed > 1)
     {
-      add_stray (self, row, "a quotation mark is not closed");
+      safeguard_row_file_add_stray (self, row, "a quotation mark is not closed");
       safeguard_hold_reasons_add (self->source->faults, "unread",
                                   "line %u opens a quotation mark that takes in other rows",
                                   row->line);
     }
-  else if (!type->is_known && !is_date (row, table->columns[AT]))
-    add_stray (self, row,
-               "it has no known type and no date. If it is part of a note, export notes in "
-               "quotation marks");
+  else if (!type->is_known && !safeguard_row_file_has_date (row, table->columns[AT]))
+    safeguard_row_file_add_stray (
+        self, row,
+        "it has no known type and no date. If it is part of a note, export notes in "
+        "quotation marks");
   else if (!type->is_known && table->may_continue && id != NULL
            && !g_hash_table_contains (self->source->by_id, id))
-    add_stray (self, row,
-               "it has no known type. If it is part of a note, export notes in quotation marks");
+    safeguard_row_file_add_stray (
+        self, row,
+        "it has no known type. If it is part of a note, export notes in quotation marks");
   else if (moves_required (table, split))
-    add_stray (self, row, TOO_MANY_CELLS);
+    safeguard_row_file_add_stray (self, row, TOO_MANY_CELLS);
   else if (id == NULL)
-    add_stray (self, row, "it has no readable 'record'");
+    safeguard_row_file_add_stray (self, row, "it has no readable 'record'");
   else
     {
       guint bad_column = 0;
@@ -785,20 +495,20 @@ add_row (Reader *self, const SafeguardExtractRow *row, gboolean is_last)
       if (bad_column != 0)
         explain_cell (self, record, row, bad_column, split != G_MAXUINT);
       if (split != G_MAXUINT)
-        check_moved_answers (self, row, type, split);
+        safeguard_row_file_check_moved_answers (self, row, type, split);
       record->has_ambiguous_date |= self->cells.n_ambiguous > n_ambiguous;
       table->n_short += row->n_fields < table->names->len;
       self->whole->n_rows++;
     }
   if (n_swallowed > 0)
-    add_swallowed_rows (self, row);
+    safeguard_row_file_add_swallowed (self, row);
   table->may_continue
       = self->sheet == NULL && (self->whole->n_rows == n_rows || ends_in_note (self, row, type));
 }
 
 /* Most lines fit the table and have a date, so they cannot be headings. */
 static guint
-count_headings (const Reader *self, const SafeguardExtractRow *row)
+count_headings (const SafeguardRowFileReader *self, const SafeguardExtractRow *row)
 {
   return self->table.names != NULL && row->n_held <= self->table.names->len
                  && g_ascii_isdigit (*safeguard_extract_field (row, self->table.columns[AT]))
@@ -807,7 +517,10 @@ count_headings (const Reader *self, const SafeguardExtractRow *row)
 }
 
 static gboolean
-read_line (Reader *self, const SafeguardExtractRow *row, gboolean is_last, GError **error)
+read_line (SafeguardRowFileReader *self,
+           const SafeguardExtractRow *row,
+           gboolean is_last,
+           GError **error)
 {
   guint n_headings = count_headings (self, row);
   guint64 count;
@@ -817,7 +530,7 @@ read_line (Reader *self, const SafeguardExtractRow *row, gboolean is_last, GErro
   /* The lines below incomplete headings must not be read under the earlier ones. */
   if (n_headings == N_REQUIRED - 1 && self->table.names != NULL)
     {
-      add_unread (self, row);
+      safeguard_row_file_add_unread (self, row);
       end_table (self);
     }
   else if (is_blank (row))
@@ -825,10 +538,10 @@ read_line (Reader *self, const SafeguardExtractRow *row, gboolean is_last, GErro
   else if (self->table.names == NULL)
     {
       if (looks_like_row (self, row))
-        add_unread (self, row);
+        safeguard_row_file_add_unread (self, row);
     }
   else if (self->sheet != NULL && self->sheet->is_hidden)
-    add_unread (self, row);
+    safeguard_row_file_add_unread (self, row);
   else if (!read_footer (row, &count))
     add_row (self, row, is_last);
   else if (count > self->table.n_lines)
@@ -840,9 +553,9 @@ read_line (Reader *self, const SafeguardExtractRow *row, gboolean is_last, GErro
 }
 
 static void
-report_unread (Reader *self)
+report_unread (SafeguardRowFileReader *self)
 {
-  g_autofree char *place = name_line (self, self->first_unread);
+  g_autofree char *place = safeguard_row_file_name_line (self, self->first_unread);
 
   if (self->sheet != NULL && self->sheet->is_hidden)
     safeguard_hold_reasons_add (self->source->faults, "unread",
@@ -854,7 +567,7 @@ report_unread (Reader *self)
 }
 
 static gboolean
-read_lines (Reader *self, SafeguardExtract *extract, GError **error)
+read_lines (SafeguardRowFileReader *self, SafeguardExtract *extract, GError **error)
 {
   gboolean is_read = TRUE;
   gsize length;
@@ -881,7 +594,7 @@ read_lines (Reader *self, SafeguardExtract *extract, GError **error)
 /* --- files */
 
 static gboolean
-read_text (Reader *self, GBytes *bytes, GError **error)
+read_text (SafeguardRowFileReader *self, GBytes *bytes, GError **error)
 {
   g_autoptr (GBytes) decoded = safeguard_extract_decode (self->name, bytes, "UTF-8", error);
   gsize length = 0;
@@ -900,7 +613,7 @@ read_text (Reader *self, GBytes *bytes, GError **error)
 }
 
 static gboolean
-read_workbook (Reader *self, GBytes *bytes, GError **error)
+read_workbook (SafeguardRowFileReader *self, GBytes *bytes, GError **error)
 {
   gboolean is_old = safeguard_xls_may_be (bytes);
   g_autoptr (SafeguardWorkbook) workbook
@@ -933,7 +646,7 @@ read_workbook (Reader *self, GBytes *bytes, GError **error)
 
 /* Reads the dates in the source's order. @cells gets what they show. */
 static gboolean
-read_file (Reader self, GBytes *bytes, SafeguardRowCells *cells, GError **error)
+read_file (SafeguardRowFileReader self, GBytes *bytes, SafeguardRowCells *cells, GError **error)
 {
   g_autoptr (GString) cell = self.cell = g_string_new (NULL);
 
@@ -967,7 +680,7 @@ safeguard_row_file_read_bytes (SafeguardSource *source,
                                GBytes *bytes,
                                GError **error)
 {
-  const Reader reader = {.source = source, .trial = trial, .name = name};
+  const SafeguardRowFileReader reader = {.source = source, .trial = trial, .name = name};
   SafeguardRowCells cells;
 
   if (!read_file (reader, bytes, &cells, error))
