@@ -31,9 +31,7 @@ PATTERN (MOTHER_IS_SUBJECT,
          "(mother|mum) (said|says|told|reported|reports|disclosed|alleged)|"
          "(?<=^ )(the |her |his )?(mother|mum) (was|is|has been|had been)(?! (\\w+ )?\\w+ing )")
 PATTERN (BLOW_BEFORE_MOTHER, "(" STRIKES "|physical(ly)?)( \\S+){0,40} (mother|mum)")
-PATTERN (NAMES_A_CHILD,
-         "him|them|child|children|kids?|baby|infant|toddler|twins|boys?|girls?|sons?|daughters?|"
-         "belt|cane|slipper")
+PATTERN (NAMES_A_CHILD, "him|them|" CHILD "|belt|cane|slipper")
 PATTERN (EXPLOITING, "exploit\\w++(?! (his|her|their|the) trust)")
 
 /* Words that the reader takes for abuse, but that do not say what was done. */
@@ -45,15 +43,20 @@ static SafeguardPattern general_words
 /* The rest of a clause, in text that has not been normalised. It ends at punctuation, a joining
  * word, or the next thing that is done to someone. */
 #define REST_OF_CLAUSE                                                                             \
-  "(\\s+(?!(and|but|or|then|also|plus|as|who|while|when|before|after|until|because)\\b|"           \
+  "(\\s+(?!(and|but|or|so|then|also|plus|as|who|while|whilst|when|where|before|after|until|"       \
+  "because)\\b|"                                                                                   \
   "\\w+(ed|s|ing)\\s+(him|her|them|me|us|the)\\b)\\w[\\w'’-]*)*"
-static SafeguardPattern blow_clause = {
-    "(" STRIKES
-    "|shaken|physical(ly)?\\s+(abus|assault|chastis|punish)\\w+|belt|cane|slipper)" REST_OF_CLAUSE};
-/* Something that was done to a parent, such as "locked her mum in the flat". */
-static SafeguardPattern parent_clause = {"(?!(by|that|and|but|when|her|his|their|the|my|said|says|"
-                                         "told|tells)\\b)\\w+\\s+((her|his|their|the|my)\\s+)?"
-                                         "(mum|mother|partner|wife)(?!['’])" REST_OF_CLAUSE};
+#define FEARS "scared|afraid|frightened|terrified"
+/* An attack, or the fear that goes with one. */
+static SafeguardPattern attack_clause
+    = {"(" STRIKES "|" ASSAULTS "|shaken|physical(ly)?\\s+(abus|assault|chastis|punish)\\w+|"
+       "belt|cane|slipper|" FEARS ")" REST_OF_CLAUSE};
+/* Something that was done to a parent, such as "locked her mum in the flat", or fear. */
+static SafeguardPattern parent_clause
+    = {"((" STRIKES "|threw|throws|locks|attacks|assaults|\\w+ed)\\s+((her|his|their|the|my)\\s+)?"
+       "(mum|mother|partner|wife)(?!['’])|"
+       "(mum|mother)\\s+(was|is|ha[sd]\\s+been|being)\\s+(\\w+ly\\s+)?(" STRUCK "|\\w+ed)|" FEARS
+       ")" REST_OF_CLAUSE};
 
 static gboolean
 has_fact (GPtrArray *facts, const char *fact)
@@ -92,19 +95,6 @@ is_about_mother (const char *sentence, const GPtrArray *facts)
          && !says (sentence, &PATTERN_NAMES_A_CHILD);
 }
 
-static gboolean
-describes_blow (const char *sentence, SafeguardSaid said)
-{
-  if (!says (sentence, &PATTERN_BLOW))
-    return FALSE;
-
-  g_autoptr (GPtrArray) facts = g_ptr_array_new ();
-
-  add_facts (facts, sentence, said, FALSE);
-
-  return has_fact (facts, "abuse") && !is_about_mother (sentence, facts);
-}
-
 static void
 leave_out (char **text, SafeguardPattern *pattern)
 {
@@ -113,59 +103,78 @@ leave_out (char **text, SafeguardPattern *pattern)
   *text = safeguard_pattern_replace (pattern, whole, "");
 }
 
-/* Whether @sentence says what else was done to a child, such as starving them. No list could hold
- * every such act, so this asks whether the reader still finds abuse without the other harm. */
-static gboolean
-describes_cruelty (const char *sentence, SafeguardSaid said)
+static void
+add_once (GPtrArray *facts, const char *fact)
+{
+  if (!has_fact (facts, fact))
+    g_ptr_array_add (facts, (gpointer)fact);
+}
+
+/* Adds what @sentence says was done to a child. No list could hold every such act. So there is
+ * other abuse if the reader still finds abuse without the words that are accounted for. */
+static void
+add_acts_in_sentence (GPtrArray *acts, const char *sentence, SafeguardSaid said)
 {
   g_autoptr (GPtrArray) facts = g_ptr_array_new ();
 
   add_facts (facts, sentence, said, FALSE);
   if (!has_fact (facts, "abuse") || is_about_mother (sentence, facts))
-    return FALSE;
+    return;
 
-  gboolean is_between_adults = count_listed (facts, "between-adults") > 0;
   g_autofree char *rest = g_strdup (sentence);
 
-  if (is_between_adults || says (sentence, &PATTERN_BLOW))
-    leave_out (&rest, &blow_clause);
-  if (is_between_adults)
+  if (count_listed (facts, "between-adults") > 0)
     leave_out (&rest, &parent_clause);
+
+  g_autofree char *specific = safeguard_pattern_replace (&general_words, rest, "");
+  const char *attack = says (sentence, &PATTERN_BLOW)      ? "blow"
+                       : says (specific, &PATTERN_ASSAULT) ? "assault"
+                                                           : NULL;
+
+  if (attack != NULL)
+    add_once (acts, attack);
+  if (says (specific, &PATTERN_CRUELTY))
+    {
+      add_once (acts, "cruelty");
+      return;
+    }
+  if (attack != NULL)
+    leave_out (&rest, &attack_clause);
   leave_out (&rest, &general_words);
-
-  return states (rest, said, "abuse");
+  if (says (rest, &PATTERN_ROUGH_HANDLING) || states (rest, said, "abuse"))
+    add_once (acts, "other-abuse");
 }
 
-static gboolean
-describes_exploiting (const char *sentence, SafeguardSaid said)
+/* (transfer container) */
+static GPtrArray *
+list_acts (const char *text, SafeguardSaid said)
 {
-  return says (sentence, &PATTERN_EXPLOITING) && states (sentence, said, "exploitation");
+  g_auto (GStrv) sentences = g_strsplit_set (text, SAFEGUARD_SENTENCE_ENDS, -1);
+  GPtrArray *acts = g_ptr_array_new ();
+
+  for (char **sentence = sentences; *sentence != NULL; sentence++)
+    add_acts_in_sentence (acts, *sentence, said);
+
+  return acts;
+}
+
+GPtrArray *
+safeguard_harm_list_acts (const char *text)
+{
+  return list_acts (text, SAFEGUARD_SAID_PRESENT);
 }
 
 static gboolean
-any_sentence (const char *text,
-              SafeguardSaid said,
-              gboolean (*describes) (const char *sentence, SafeguardSaid said))
+describes_exploiting (const char *text)
 {
   g_auto (GStrv) sentences = g_strsplit_set (text, SAFEGUARD_SENTENCE_ENDS, -1);
 
   for (char **sentence = sentences; *sentence != NULL; sentence++)
-    if (describes (*sentence, said))
+    if (says (*sentence, &PATTERN_EXPLOITING)
+        && states (*sentence, SAFEGUARD_SAID_PRESENT, "exploitation"))
       return TRUE;
 
   return FALSE;
-}
-
-gboolean
-safeguard_text_describes_blow (const char *text)
-{
-  return any_sentence (text, SAFEGUARD_SAID_PRESENT, describes_blow);
-}
-
-gboolean
-safeguard_text_describes_cruelty (const char *text)
-{
-  return any_sentence (text, SAFEGUARD_SAID_PRESENT, describes_cruelty);
 }
 
 char *
@@ -174,12 +183,9 @@ safeguard_harm_name_facts (const char *text, gboolean has_own_check)
   g_autoptr (GPtrArray) facts = g_ptr_array_new_null_terminated (0, NULL, TRUE);
 
   add_facts (facts, text, SAFEGUARD_SAID_PRESENT, has_own_check);
-  if (has_fact (facts, "abuse") && safeguard_text_describes_blow (text))
-    g_ptr_array_add (facts, (gpointer) "blow");
-  if (has_fact (facts, "abuse") && safeguard_text_describes_cruelty (text))
-    g_ptr_array_add (facts, (gpointer) "cruelty");
-  if (has_fact (facts, "exploitation")
-      && any_sentence (text, SAFEGUARD_SAID_PRESENT, describes_exploiting))
+  if (has_fact (facts, "abuse"))
+    g_ptr_array_extend_and_steal (facts, safeguard_harm_list_acts (text));
+  if (has_fact (facts, "exploitation") && describes_exploiting (text))
     g_ptr_array_add (facts, (gpointer) "exploiting");
 
   return facts->len > 0 ? g_strjoinv (" ", (char **)facts->pdata) : g_strdup (SAFEGUARD_NO_FACTS);
@@ -188,8 +194,7 @@ safeguard_harm_name_facts (const char *text, gboolean has_own_check)
 /* --- comparing text with a record's first account */
 
 /* The facts that best say which harm @text has as @said. A general fact counts only if there is no
- * specific one, because "abuse" is also found in "sexual abuse". A blow or other cruelty takes
- * the place of "abuse". (transfer container) */
+ * specific one, because "abuse" is also found in "sexual abuse". (transfer container) */
 static GPtrArray *
 list_harm (const char *text, SafeguardSaid said)
 {
@@ -198,18 +203,19 @@ list_harm (const char *text, SafeguardSaid said)
   add_facts (facts, text, said, FALSE);
 
   const char *vague = count_listed (facts, "general") < facts->len ? "general" : "names-no-harm";
-  gboolean has_blow = has_fact (facts, "abuse") && count_listed (facts, "blow") == 0
-                      && any_sentence (text, said, describes_blow);
-  gboolean has_cruelty = has_fact (facts, "abuse") && any_sentence (text, said, describes_cruelty);
+  g_autoptr (GPtrArray) acts
+      = has_fact (facts, "abuse") ? list_acts (text, said) : g_ptr_array_new ();
+  gboolean has_specific_act = count_listed (acts, "unspecific") < acts->len;
+  gboolean has_injury = count_listed (facts, "blow") > 0;
 
   for (guint i = facts->len; i-- > 0;)
     if (safeguard_reason_rules_have (vague, facts->pdata[i])
-        || ((has_blow || has_cruelty) && g_str_equal (facts->pdata[i], "abuse")))
+        || (has_specific_act && g_str_equal (facts->pdata[i], "abuse")))
       g_ptr_array_remove_index (facts, i);
-  if (has_blow)
-    g_ptr_array_add (facts, (gpointer) "blow");
-  if (has_cruelty)
-    g_ptr_array_add (facts, (gpointer) "cruelty");
+  /* The injury stands for the blow that caused it. */
+  for (guint i = 0; i < acts->len; i++)
+    if (!has_injury || !g_str_equal (acts->pdata[i], "blow"))
+      g_ptr_array_add (facts, acts->pdata[i]);
 
   return facts;
 }
@@ -219,9 +225,8 @@ safeguard_harm_add_account (GPtrArray *known, const char *text)
 {
   g_ptr_array_extend_and_steal (known, list_harm (text, SAFEGUARD_SAID_PRESENT));
   g_ptr_array_extend_and_steal (known, list_harm (text, SAFEGUARD_SAID_PAST));
-  /* The account may also give the injury that the blow caused. */
-  if (safeguard_text_describes_blow (text))
-    g_ptr_array_add (known, (gpointer) "blow");
+  /* A later text may give the blow without its injury. */
+  g_ptr_array_extend_and_steal (known, safeguard_harm_list_acts (text));
 }
 
 gboolean
@@ -236,15 +241,14 @@ is_known_in_other_words (GPtrArray *known, const char *text, const char *fact)
 {
   if (g_str_equal (fact, "exploitation"))
     return count_listed (known, "exploiting") > 0;
-  if (g_str_equal (fact, "blow") || g_str_equal (fact, "cruelty"))
-    return has_fact (known, "abuse");
+  if (safeguard_reason_rules_have ("described", fact))
+    return has_fact (known, "abuse") || (g_str_equal (fact, "assault") && has_fact (known, "blow"));
   if (!g_str_equal (fact, "abuse"))
     return FALSE;
   if (says (text, &PATTERN_BLOW))
     return has_fact (known, "blow");
 
-  return has_fact (known, "blow") || has_fact (known, "cruelty")
-         || count_listed (known, "called-abuse") > 0;
+  return count_listed (known, "described") + count_listed (known, "called-abuse") > 0;
 }
 
 gboolean

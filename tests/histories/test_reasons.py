@@ -23,7 +23,8 @@ ENQUIRY = (f'{KEEPER} sexual-abuse; referral-received; referral-decided; strateg
 BELT = 'He told his teacher that dad hit him with a belt.'
 BOTH = 'She said that her uncle raped her and that dad hit her with a belt.'
 ATTACKS = ('He told his teacher that dad threw him down the stairs.', 'He told his teacher that dad had shaken him.',
-           'She said that dad pushed her down the stairs.', 'She told her teacher that dad stabbed her.')
+           'She said that dad pushed her down the stairs.', 'She told her teacher that dad stabbed her.',
+           'He said that dad tried to drown him.', 'He said that dad stamped on him.')
 STARVED, LOCKED = 'She said that dad starved her.', 'She told her teacher that dad locked her in a cupboard.'
 CRUELTY = (*ATTACKS, STARVED, LOCKED)
 BLOWS_AND_CRUELTY = ('She said that dad hit her and locked her in a cupboard.',
@@ -31,7 +32,13 @@ BLOWS_AND_CRUELTY = ('She said that dad hit her and locked her in a cupboard.',
                      'He said that dad tied him to a chair and punched him.',
                      'Dad hits him as well as starving him.', 'Dad hit him - locks him in the shed.',
                      'She said dad hit her locked her in a cupboard.', 'She was beaten and starved by her father.',
-                     'He told his teacher that mum slapped him, then put chilli in his mouth.')
+                     'He said that dad hit him with a belt whilst he was tied to a chair.')
+CHILLI = 'He told his teacher that mum slapped him, then put chilli in his mouth.'
+SCARED = 'He said that dad hit him with a belt and he is scared to go home.'
+BLOWS_RETOLD = SCARED, 'He said that dad assaulted him.', 'He said that dad hit the toddler.'
+SHAKEN_UP = ('She was sexually abused by her uncle and was shaken by it.',
+             'She was abused by her uncle and mum is burnt out.',
+             'She was abused by her uncle and was badly shaken by the interview.')
 NOT_BLOWS = ('The child was starved and neglected by his parents.', 'She was raped and assaulted by her uncle.',
              'She was raped by her uncle, who attacked her.', 'She was sexually-assaulted by her uncle.')
 RAPED = 'She was raped by her uncle.'
@@ -187,16 +194,24 @@ class DescribedHarm(unittest.TestCase):
                     'He told his teacher that dad hit mum and threw him down the stairs.',
                     'Dad hit mum and locked the children in a cupboard.',
                     'She said that dad hit mum and locked her in a cupboard.',
-                    'Dad beat mum and tied Jack to the radiator.')
+                    'Dad beat mum and tied Jack to the radiator.', 'Dad hit mum and scalded the boys.',
+                    'Dad hit mum and pushed the toddler down the stairs.',
+                    'Dad hit mum and the children saw it, and he dragged them.',
+                    'Dad hit mum and made the children stand outside all night.',
+                    'There is domestic abuse so mum locks him in a cupboard.')
 
     def test_cruelty_to_a_parent_is_domestic_abuse(self):
         self.expect(False, ['facts domestic-abuse high-risk-domestic-abuse'], 'Dad hit mum and pushed mum over.',
                     'He said that dad hit his mum and locked his mum in the flat.', 'Dad strangled mum.',
+                    'He said dad hit mum and he is scared to go home.',
+                    'Mum was assaulted by dad and the children saw it.',
                     'Mother said that her partner hit her and locked her in the flat.')
 
     def test_a_known_blow_explains_only_a_physical_attack(self):
         blows = ['facts non-accidental-injury', 'observed indicators=discipline/object-or-blow', self.note(BELT)]
-        self.expect(True, blows, STARVED, LOCKED, *BLOWS_AND_CRUELTY)
+        self.expect(True, blows, STARVED, LOCKED, CHILLI, *BLOWS_AND_CRUELTY)
+        self.expect(True, [self.note(SCARED), self.note(CHILLI)], LOCKED)
+        self.expect(False, blows, *BLOWS_RETOLD)
         self.expect(False, blows, BELT, *ATTACKS, 'She disclosed physical abuse by her father.',
                     'Dad slapped her across the face.', 'He gets the belt at home.', 'He was beaten by his stepfather.',
                     'The child was shaken by his father.', 'He was punched, kicked and slapped by his stepfather.')
@@ -205,6 +220,14 @@ class DescribedHarm(unittest.TestCase):
         cruelty = ['observed indicators=discipline/cruel', self.note(LOCKED)]
         self.expect(True, cruelty, BELT, *ATTACKS, *BLOWS_AND_CRUELTY, self.USED)
         self.expect(False, cruelty, STARVED, LOCKED, 'She disclosed abuse by her father.')
+
+    def test_an_everyday_use_of_a_word_is_not_a_known_blow(self):
+        self.expect(True, [self.note(words) for words in SHAKEN_UP], BELT)
+
+    def test_a_known_fear_explains_only_itself(self):
+        afraid = ['observed indicators=discipline/afraid-to-go-home']
+        self.expect(False, afraid, 'He said he is scared to go home.')
+        self.expect(True, afraid, BELT, LOCKED)
 
     def test_a_note_of_both_explains_both(self):
         for words in BLOWS_AND_CRUELTY:
@@ -377,6 +400,10 @@ class OtherRecords(unittest.TestCase):
         self.expect(True, BELT, STARVED, LOCKED, *BLOWS_AND_CRUELTY[:3])
         self.expect(True, LOCKED, BELT, *ATTACKS, *BLOWS_AND_CRUELTY[:3])
         self.expect(False, BLOWS_AND_CRUELTY[0], BELT, LOCKED)
+        self.expect(False, BELT, *BLOWS_RETOLD)
+        self.expect(True, SCARED, LOCKED)
+        self.expect(True, SHAKEN_UP[2], BELT)
+        self.expect(True, 'There is domestic abuse at home.', 'He said that dad hit mum and scalded the boys.')
         for account in BELT, LOCKED:
             self.expect(False, account, 'She disclosed the abuse to her teacher.')
         self.expect(False, 'She disclosed abuse by her father.', BELT, LOCKED)
