@@ -4,10 +4,8 @@
 
 #include <glib/gstdio.h>
 
-#include "area/safeguard-area-event-private.h"
 #include "feed/safeguard-feed-private.h"
 #include "safeguard-cell-private.h"
-#include "safeguard-event-fields-private.h"
 #include "safeguard-file-whole-private.h"
 #include "safeguard-heading-private.h"
 #include "safeguard-issue-remedy-private.h"

@@ -4,10 +4,7 @@
 #include "safeguard-row-file-internal.h"
 
 #include "area/safeguard-area-event-private.h"
-#include "feed/safeguard-feed-private.h"
-#include "safeguard-cell-private.h"
 #include "safeguard-document-write-private.h"
-#include "safeguard-event-fields-private.h"
 #include "safeguard-words-prose-private.h"
 
 char *
