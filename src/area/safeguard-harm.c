@@ -46,17 +46,18 @@ static SafeguardPattern general_words
   "(\\s+(?!(and|but|or|so|then|also|plus|as|who|while|whilst|when|where|before|after|until|"       \
   "because)\\b|"                                                                                   \
   "\\w+(ed|s|ing)\\s+(him|her|them|me|us|the)\\b)\\w[\\w'’-]*)*"
-#define FEARS "scared|afraid|frightened|terrified"
-/* An attack, or the fear that goes with one. */
 static SafeguardPattern attack_clause
     = {"(" STRIKES "|" ASSAULTS "|shaken|physical(ly)?\\s+(abus|assault|chastis|punish)\\w+|"
-       "belt|cane|slipper|" FEARS ")" REST_OF_CLAUSE};
-/* Something that was done to a parent, such as "locked her mum in the flat", or fear. */
+       "belt|cane|slipper)" REST_OF_CLAUSE};
+static SafeguardPattern cruelty_clause
+    = {"((lock|shut|chain|starv)\\w*|tie[sd]|tying|gagged|caged?)" REST_OF_CLAUSE};
+static SafeguardPattern fear_clause = {"(scared|afraid|frightened|terrified)" REST_OF_CLAUSE};
+/* Something that was done to a parent, such as "locked her mum in the flat". */
 static SafeguardPattern parent_clause
     = {"((" STRIKES "|threw|throws|locks|attacks|assaults|\\w+ed)\\s+((her|his|their|the|my)\\s+)?"
        "(mum|mother|partner|wife)(?!['’])|"
-       "(mum|mother)\\s+(was|is|ha[sd]\\s+been|being)\\s+(\\w+ly\\s+)?(" STRUCK "|\\w+ed)|" FEARS
-       ")" REST_OF_CLAUSE};
+       "(mum|mother)\\s+(was|is|ha[sd]\\s+been|being)\\s+(\\w+ly\\s+)?(" STRUCK
+       "|\\w+ed))" REST_OF_CLAUSE};
 
 static gboolean
 has_fact (GPtrArray *facts, const char *fact)
@@ -121,28 +122,39 @@ add_acts_in_sentence (GPtrArray *acts, const char *sentence, SafeguardSaid said)
   if (!has_fact (facts, "abuse") || is_about_mother (sentence, facts))
     return;
 
+  gboolean is_between_adults = count_listed (facts, "between-adults") > 0;
   g_autofree char *rest = g_strdup (sentence);
 
-  if (count_listed (facts, "between-adults") > 0)
+  if (is_between_adults)
     leave_out (&rest, &parent_clause);
 
   g_autofree char *specific = safeguard_pattern_replace (&general_words, rest, "");
   const char *attack = says (sentence, &PATTERN_BLOW)      ? "blow"
                        : says (specific, &PATTERN_ASSAULT) ? "assault"
                                                            : NULL;
+  /* "Locked her in" may be about the mother. As other abuse, it cannot explain cruelty. */
+  gboolean is_cruel = says (specific, &PATTERN_CRUELTY)
+                      && (!is_between_adults || says (sentence, &PATTERN_NAMES_A_CHILD));
 
   if (attack != NULL)
-    add_once (acts, attack);
-  if (says (specific, &PATTERN_CRUELTY))
+    {
+      add_once (acts, attack);
+      leave_out (&rest, &attack_clause);
+    }
+  if (is_cruel)
     {
       add_once (acts, "cruelty");
-      return;
+      leave_out (&rest, &cruelty_clause);
     }
-  if (attack != NULL)
-    leave_out (&rest, &attack_clause);
   leave_out (&rest, &general_words);
-  if (says (rest, &PATTERN_ROUGH_HANDLING) || states (rest, said, "abuse"))
+
+  g_autofree char *without_fear = safeguard_pattern_replace (&fear_clause, rest, "");
+
+  if (says (rest, &PATTERN_ROUGH_HANDLING) || states (without_fear, said, "abuse"))
     add_once (acts, "other-abuse");
+  /* Beside harm that is named, fear is part of that harm. */
+  else if (attack == NULL && !is_cruel && !is_between_adults && states (rest, said, "abuse"))
+    add_once (acts, "fear");
 }
 
 /* (transfer container) */
@@ -242,7 +254,8 @@ is_known_in_other_words (GPtrArray *known, const char *text, const char *fact)
   if (g_str_equal (fact, "exploitation"))
     return count_listed (known, "exploiting") > 0;
   if (safeguard_reason_rules_have ("described", fact))
-    return has_fact (known, "abuse") || (g_str_equal (fact, "assault") && has_fact (known, "blow"));
+    return has_fact (known, "abuse")
+           || (safeguard_reason_rules_have ("goes-with-a-blow", fact) && has_fact (known, "blow"));
   if (!g_str_equal (fact, "abuse"))
     return FALSE;
   if (says (text, &PATTERN_BLOW))

@@ -24,7 +24,8 @@ BELT = 'He told his teacher that dad hit him with a belt.'
 BOTH = 'She said that her uncle raped her and that dad hit her with a belt.'
 ATTACKS = ('He told his teacher that dad threw him down the stairs.', 'He told his teacher that dad had shaken him.',
            'She said that dad pushed her down the stairs.', 'She told her teacher that dad stabbed her.',
-           'He said that dad tried to drown him.', 'He said that dad stamped on him.')
+           'He said that dad tried to drown him.', 'He said that dad stamped on him.',
+           'He said that dad slapped his face.', 'He said that dad hit his head against the wall.')
 STARVED, LOCKED = 'She said that dad starved her.', 'She told her teacher that dad locked her in a cupboard.'
 CRUELTY = (*ATTACKS, STARVED, LOCKED)
 BLOWS_AND_CRUELTY = ('She said that dad hit her and locked her in a cupboard.',
@@ -224,10 +225,21 @@ class DescribedHarm(unittest.TestCase):
     def test_an_everyday_use_of_a_word_is_not_a_known_blow(self):
         self.expect(True, [self.note(words) for words in SHAKEN_UP], BELT)
 
+    def test_an_everyday_use_of_a_word_is_not_known_cruelty(self):
+        notes = ('She was sexually abused by her uncle and has shut down in school.',
+                 'Dad hit mum and locked her in the flat.', 'He said that dad hit him in the rib cage.',
+                 'He said that dad hit him and he locked himself in the toilet.')
+        self.expect(True, [self.note(words) for words in notes], LOCKED, STARVED)
+        self.expect(False, [self.note(BELT)], notes[2])
+
+    def test_cruelty_does_not_hide_another_act_in_its_sentence(self):
+        self.expect(True, [self.note(LOCKED)], 'He said dad locked him in the garage and put chilli in his mouth.')
+
     def test_a_known_fear_explains_only_itself(self):
         afraid = ['observed indicators=discipline/afraid-to-go-home']
         self.expect(False, afraid, 'He said he is scared to go home.')
-        self.expect(True, afraid, BELT, LOCKED)
+        self.expect(True, [*afraid, self.note('He said he is scared to go home.')], BELT, LOCKED,
+                    'He said that dad grabbed him by the throat.')
 
     def test_a_note_of_both_explains_both(self):
         for words in BLOWS_AND_CRUELTY:
