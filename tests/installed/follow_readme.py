@@ -22,7 +22,7 @@ def output(command, folder=None, **settings):
 
 
 def main():
-    output('meson install -C build --no-rebuild --quiet && ldconfig', ROOT)
+    output('meson install -C build --quiet && ldconfig', ROOT)
     # As in doc/installing.md.
     settings = {'GI_TYPELIB_PATH': f'/usr/local/lib/{output("gcc -print-multiarch").strip()}/girepository-1.0',
                 'PYTHONPATH': '/usr/local/lib/python3/dist-packages'}
