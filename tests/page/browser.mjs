@@ -46,7 +46,10 @@ function findMeaninglessText() {
   const texts = document.createTreeWalker(document.getElementById('main') ?? document.body, NodeFilter.SHOW_TEXT);
   const found = [];
   while (texts.nextNode()) {
-    const {data} = texts.currentNode;
+    const {data, parentElement} = texts.currentNode;
+    // Other projects' licences must be shown word for word.
+    if (parentElement.matches('.sg-licences'))
+      continue;
     const ids = data.match(/(?<![\w-])e\d+(?![\w-])/g) ?? [];
     if (/\b(null|undefined|NaN)\b|\[object /.test(data) || ids.some(id => !labelled.includes(id))
       || isForPractitioners && data.includes('libsafeguard'))
