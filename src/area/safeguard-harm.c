@@ -132,9 +132,9 @@ add_acts_in_sentence (GPtrArray *acts, const char *sentence, SafeguardSaid said)
   const char *attack = says (sentence, &PATTERN_BLOW)      ? "blow"
                        : says (specific, &PATTERN_ASSAULT) ? "assault"
                                                            : NULL;
-  /* "Locked her in" may be about the mother. As other abuse, it cannot explain cruelty. */
-  gboolean is_cruel = says (specific, &PATTERN_CRUELTY)
-                      && (!is_between_adults || says (sentence, &PATTERN_NAMES_A_CHILD));
+  gboolean is_cruel = says (specific, &PATTERN_CRUELTY);
+  /* Beside domestic abuse, "locked her in" may be about the mother or the child. */
+  gboolean is_to_child = !is_between_adults || says (sentence, &PATTERN_NAMES_A_CHILD);
 
   if (attack != NULL)
     {
@@ -143,7 +143,7 @@ add_acts_in_sentence (GPtrArray *acts, const char *sentence, SafeguardSaid said)
     }
   if (is_cruel)
     {
-      add_once (acts, "cruelty");
+      add_once (acts, is_to_child ? "cruelty" : "cruelty-to-someone");
       leave_out (&rest, &cruelty_clause);
     }
   leave_out (&rest, &general_words);

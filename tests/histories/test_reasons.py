@@ -39,7 +39,10 @@ SCARED = 'He said that dad hit him with a belt and he is scared to go home.'
 BLOWS_RETOLD = SCARED, 'He said that dad assaulted him.', 'He said that dad hit the toddler.'
 SHAKEN_UP = ('She was sexually abused by her uncle and was shaken by it.',
              'She was abused by her uncle and mum is burnt out.',
-             'She was abused by her uncle and was badly shaken by the interview.')
+             'She was abused by her uncle and was badly shaken by the interview.',
+             "She was sexually abused by her uncle and was shaken by her father's reaction.",
+             'He was sexually abused by his uncle and hits his head on the wall when upset.',
+             'He was abused by his uncle and shook his head when asked about it.')
 NOT_BLOWS = ('The child was starved and neglected by his parents.', 'She was raped and assaulted by her uncle.',
              'She was raped by her uncle, who attacked her.', 'She was sexually-assaulted by her uncle.')
 RAPED = 'She was raped by her uncle.'
@@ -231,6 +234,12 @@ class DescribedHarm(unittest.TestCase):
                  'He said that dad hit him and he locked himself in the toilet.')
         self.expect(True, [self.note(words) for words in notes], LOCKED, STARVED)
         self.expect(False, [self.note(BELT)], notes[2])
+
+    def test_cruelty_and_another_act_do_not_explain_each_other(self):
+        throat = 'He said that dad grabbed him by the throat.'
+        self.expect(True, [self.note('Dad hit mum and locked her in the flat.'), self.note(LOCKED)], throat)
+        self.expect(True, [self.note(throat)], 'He said that dad tied his hands to the bed.',
+                    'She said that dad locked her brother in the shed.', 'The child was found tied to a bed.')
 
     def test_cruelty_does_not_hide_another_act_in_its_sentence(self):
         self.expect(True, [self.note(LOCKED)], 'He said dad locked him in the garage and put chilli in his mouth.')
