@@ -25,7 +25,8 @@ BOTH = 'She said that her uncle raped her and that dad hit her with a belt.'
 ATTACKS = ('He told his teacher that dad threw him down the stairs.', 'He told his teacher that dad had shaken him.',
            'She said that dad pushed her down the stairs.', 'She told her teacher that dad stabbed her.',
            'He said that dad tried to drown him.', 'He said that dad stamped on him.',
-           'He said that dad slapped his face.', 'He said that dad hit his head against the wall.')
+           'He said that dad slapped his face.', 'He said that dad hit his head against the wall.',
+           'He said that dad had slapped his face.', 'He said that he was shaken by his parents.')
 STARVED, LOCKED = 'She said that dad starved her.', 'She told her teacher that dad locked her in a cupboard.'
 CRUELTY = (*ATTACKS, STARVED, LOCKED)
 BLOWS_AND_CRUELTY = ('She said that dad hit her and locked her in a cupboard.',
@@ -42,6 +43,7 @@ SHAKEN_UP = ('She was sexually abused by her uncle and was shaken by it.',
              'She was abused by her uncle and was badly shaken by the interview.',
              "She was sexually abused by her uncle and was shaken by her father's reaction.",
              'He was sexually abused by his uncle and hits his head on the wall when upset.',
+             'She was sexually abused by her uncle and was shaken by her boyfriend leaving.',
              'He was abused by his uncle and shook his head when asked about it.')
 NOT_BLOWS = ('The child was starved and neglected by his parents.', 'She was raped and assaulted by her uncle.',
              'She was raped by her uncle, who attacked her.', 'She was sexually-assaulted by her uncle.')
@@ -231,7 +233,8 @@ class DescribedHarm(unittest.TestCase):
     def test_an_everyday_use_of_a_word_is_not_known_cruelty(self):
         notes = ('She was sexually abused by her uncle and has shut down in school.',
                  'Dad hit mum and locked her in the flat.', 'He said that dad hit him in the rib cage.',
-                 'He said that dad hit him and he locked himself in the toilet.')
+                 'He said that dad hit him and he locked himself in the toilet.',
+                 'She was sexually abused by her uncle and was found shut in her room crying.')
         self.expect(True, [self.note(words) for words in notes], LOCKED, STARVED)
         self.expect(False, [self.note(BELT)], notes[2])
 
