@@ -96,7 +96,10 @@ def bad_values(function, parameter, good, world, full):
             'the last moment of 9999 in New York': GLib.DateTime.new(GLib.TimeZone.new_offset(-18000), 9999, 12, 31, 23,
                                                                      59, 59)}
     elif kind == 'GLib.Variant':
-        found = {label: fields(new) for label, new in changed({'at': world.date, **(good.unpack() if good else {})})}
+        given = good.unpack() if good else {}
+        is_list = isinstance(given, list)
+        found = {label: GLib.Variant.new_array(None, [fields(new)]) if is_list else fields(new)
+                 for label, new in changed({'at': world.date, **(given[0] if is_list else given)})}
         found.update({
             'an unknown field': fields({'no-such-field': 'x'}), 'an empty name': fields({'': ''}),
             'not a number': fields({'at': float('nan')})})

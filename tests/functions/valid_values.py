@@ -143,6 +143,12 @@ def without_type(values):
     return {key: value for key, value in values.items() if key != 'type'}
 
 
+def first_events(world, receiver):
+    kind = {'Thresholds': 'concern', 'Governance': 'meeting', 'Reviews': 'incident', 'Escalation': 'dispute',
+            'Funding': 'fund'}[type(receiver).__name__]
+    return GLib.Variant.new_array(None, [fields(next_event(world, world.area.create(kind, 'r-1')))])
+
+
 def bodies(world):
     return world.policy.get_governance()
 
@@ -161,6 +167,10 @@ VALID = {
     'parties': ['health', 'police'],
     'signs': ['neglect'],
     'Area.kind': 'incident',
+    'ask.events': first_events,
+    'start.events': first_events,
+    'Governance.ask.kind': 'meeting',
+    'Governance.start.kind': 'meeting',
     'events': lambda w, r: json.dumps([{'type': 'authority-aware', 'at': w.date, 'id': 'e1'}]),
     'json': lambda w, r: w.of('AreaRecord')[0].one.to_json(),
     'load.kind': None,
@@ -185,6 +195,9 @@ VALID = {
     'relation': 'sibling',
     'update_from.fields': None,
     'sync.fields': None,
+    'sync_folder.source': lambda w, r: written('rows.csv', f'record,id,type,at\nc1,r1,facts,{w.date}\n'.encode()),
+    'sync_folder.folder': lambda w, r: f'fed-{w.name}',
+    'sync_folder.fields': lambda w, r: fields({'kind': 'concern', 'live-from': w.date, 'dry-run': True}),
     'rows_json': lambda w, r: json.dumps([{'id': 'r1', 'type': 'facts', 'at': w.date, 'neglect': True}]),
     'source': lambda w, r: w.area.import_record(
         'concern', json.dumps([{'type': 'facts', 'at': w.date, 'neglect': True}]), 'c-2'),
@@ -397,13 +410,15 @@ def as_file(parameter, path):
 
 def valid(function, parameter, world, receiver):
     kind = parameter.kind
-    for key in (function.name, function.short, function.owner, None):
+    for key in (function.name, function.short, function.short.removesuffix('_async'), function.owner, None):
         name = f'{key}.{parameter.name}' if key else parameter.name
-        if name in VALID and (key or kind not in ('GLib.Date', 'GType')):
+        if name in VALID and (key or kind not in ('GLib.Date', 'GType', 'Area')):
             value = VALID[name](world, receiver) if callable(VALID[name]) else VALID[name]
             if kind in ('Gio.File', 'GLib.Bytes') and isinstance(value, (str, list)):
                 return [as_file(parameter, one) for one in value] if parameter.array else as_file(parameter, value)
             return value
+    if kind == 'Area':
+        return world.area
     if class_of(kind):
         items = world.of(kind)
         if not items and not parameter.nullable:
