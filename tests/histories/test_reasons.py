@@ -26,6 +26,7 @@ ATTACKS = ('He told his teacher that dad threw him down the stairs.', 'He told h
            'She said that dad pushed her down the stairs.', 'She told her teacher that dad stabbed her.',
            'He said that dad tried to drown him.', 'He said that dad stamped on him.',
            'He said that dad slapped his face.', 'He said that dad hit his head against the wall.',
+           'He said that dad hit his son.',
            'He said that dad had slapped his face.', 'He said that he was shaken by his parents.')
 STARVED, LOCKED = 'She said that dad starved her.', 'She told her teacher that dad locked her in a cupboard.'
 CRUELTY = (*ATTACKS, STARVED, LOCKED)
@@ -44,6 +45,7 @@ SHAKEN_UP = ('She was sexually abused by her uncle and was shaken by it.',
              "She was sexually abused by her uncle and was shaken by her father's reaction.",
              'He was sexually abused by his uncle and hits his head on the wall when upset.',
              'She was sexually abused by her uncle and was shaken by her boyfriend leaving.',
+             'He was sexually abused by his uncle and now hits his brother.',
              'He was abused by his uncle and shook his head when asked about it.')
 NOT_BLOWS = ('The child was starved and neglected by his parents.', 'She was raped and assaulted by her uncle.',
              'She was raped by her uncle, who attacked her.', 'She was sexually-assaulted by her uncle.')
@@ -224,7 +226,7 @@ class DescribedHarm(unittest.TestCase):
 
     def test_known_cruelty_explains_only_cruelty(self):
         cruelty = ['observed indicators=discipline/cruel', self.note(LOCKED)]
-        self.expect(True, cruelty, BELT, *ATTACKS, *BLOWS_AND_CRUELTY, self.USED)
+        self.expect(True, cruelty, BELT, *ATTACKS, *BLOWS_AND_CRUELTY, self.USED, 'He said that dad kicked his sister.')
         self.expect(False, cruelty, STARVED, LOCKED, 'She disclosed abuse by her father.')
 
     def test_an_everyday_use_of_a_word_is_not_a_known_blow(self):
@@ -234,6 +236,8 @@ class DescribedHarm(unittest.TestCase):
         notes = ('She was sexually abused by her uncle and has shut down in school.',
                  'Dad hit mum and locked her in the flat.', 'He said that dad hit him in the rib cage.',
                  'He said that dad hit him and he locked himself in the toilet.',
+                 'She was sexually abused by her uncle and starved of affection.',
+                 'She was sexually abused by her uncle and gagged when she talked about it.',
                  'She was sexually abused by her uncle and was found shut in her room crying.')
         self.expect(True, [self.note(words) for words in notes], LOCKED, STARVED)
         self.expect(False, [self.note(BELT)], notes[2])
